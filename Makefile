@@ -269,7 +269,7 @@ image: ## build the container image (needs a container engine)
 
 # Checks of the web UI. They need Node.js 20 or later; test-ui and bench-ui also need Chromium.
 UI_TOOLS = test/ui/node_modules/.package-lock.json
-UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static
+UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js
 UI_ENV   = KUBEVIRT_REDFISH='$(CURDIR)/bin/kubevirt-redfish' KUBEVIRT_REDFISH_FULL='$(CURDIR)/bin/kubevirt-redfish-full'
 
 $(UI_TOOLS): test/ui/package.json test/ui/package-lock.json

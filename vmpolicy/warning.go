@@ -46,7 +46,7 @@ func (p *controlPlane) checkPriority() []problem {
 	}
 	fix := "set " + specPath + "priorityClassName to " + markers.MemberPriorityClass + ", then restart the members one at a time"
 	if isManaged(p.members[0].vm) {
-		fix = "check that the PriorityClass " + markers.MemberPriorityClass + " exists, then run: kubevirt-redfish restart " + p.name + " -n " + p.namespace
+		fix = "check that the PriorityClass " + markers.MemberPriorityClass + " exists, then run: kubevirt-redfish rolling-restart " + p.name + " -n " + p.namespace
 	}
 	return []problem{{RulePriorityClass,
 		fmt.Sprintf("No priority class protects %s: pods with a higher priority can preempt several members at once, despite the PDB.", joinNames(exposed)),

@@ -35,7 +35,7 @@ func (f *Facts) checkHarvester() (r Report) {
 	}
 	if skipped != nil {
 		r = append(r, Warning.Because("Harvester's backups skip the dataVolume disks of %s.", joinTruncated(skipped)).
-			WithFix(fmt.Sprintf("the controller converts them at a restart: kubevirt-redfish restart %s -n %s", f.plane.Name, f.plane.Namespace)))
+			WithFix(fmt.Sprintf("the controller converts them at a restart: kubevirt-redfish rolling-restart %s -n %s", f.plane.Name, f.plane.Namespace)))
 	}
 	return r.orPassed("Harvester can back up the members and upgrade their nodes.")
 }

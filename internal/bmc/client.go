@@ -16,10 +16,14 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 const (
 	requestTimeout = time.Minute
+	// browserConnections are kept open for the command ui, because a forwarded one is slow to open.
+	browserConnections = 6
 	// MaxResponseBytes limits a response body or a WebSocket message.
 	MaxResponseBytes = 1 << 20
 )
@@ -47,23 +51,30 @@ type Client struct {
 
 // NewClient makes no request. authorization is the value of that header, or empty.
 func NewClient(service Service, authorization string, t Transport) *Client {
-	transport := &http.Transport{TLSClientConfig: t.TLS, Proxy: t.Proxy, DialContext: t.Dial}
+	transport := &http.Transport{TLSClientConfig: t.TLS, Proxy: t.Proxy, DialContext: t.Dial, MaxIdleConnsPerHost: browserConnections}
 	return &Client{service: service, authorization: authorization, transport: transport}
 }
 
 // CloseIdleConnections ends the connections that the client keeps so that its requests reach the same replica.
 func (c *Client) CloseIdleConnections() { c.transport.CloseIdleConnections() }
 
+// Service returns the server's URL.
+func (c *Client) Service() Service { return c.service }
+
+// Transport sends requests over the client's connections, without its login.
+func (c *Client) Transport() http.RoundTripper { return trace.Transport(c.transport) }
+
 // Get is [Client.Send] for a GET.
 func (c *Client) Get(ctx context.Context, path string, into any) error {
 	return c.Send(ctx, http.MethodGet, path, nil, into)
 }
 
-// GetExpanded reads a collection together with its members.
-func (c *Client) GetExpanded(ctx context.Context, path string, into any) error {
+// GetExpanded reads a collection together with its members. query may be nil.
+func (c *Client) GetExpanded(ctx context.Context, path string, query url.Values, into any) error {
 	target := c.service.URL(path)
-	target.RawQuery = "$expand=."
-	return c.send(ctx, http.MethodGet, target, nil, into)
+	target.RawQuery = strings.TrimSuffix("$expand=.&"+query.Encode(), "&")
+	_, err := c.send(ctx, http.MethodGet, target, nil, into)
+	return err
 }
 
 // Send sends one request with body as JSON, and decodes a response that has a body. Both body and into may be nil.
@@ -73,7 +84,8 @@ func (c *Client) Send(ctx context.Context, method, path string, body, into any) 
 			return err
 		}
 	}
-	return c.send(ctx, method, c.service.URL(path), body, into)
+	_, err := c.send(ctx, method, c.service.URL(path), body, into)
+	return err
 }
 
 func (c *Client) checkChange(ctx context.Context) error {
@@ -83,29 +95,29 @@ func (c *Client) checkChange(ctx context.Context) error {
 	return c.BeforeChange(ctx, c)
 }
 
-func (c *Client) send(ctx context.Context, method string, target *url.URL, body, into any) error {
+func (c *Client) send(ctx context.Context, method string, target *url.URL, body, into any) (http.Header, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	request, err := c.newRequest(ctx, method, target, body)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	response, err := c.transport.RoundTrip(request)
+	response, err := c.Transport().RoundTrip(request)
 	if err != nil {
-		return &url.Error{Op: method, URL: request.URL.String(), Err: err}
+		return nil, &url.Error{Op: method, URL: request.URL.String(), Err: err}
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode >= http.StatusMultipleChoices {
-		return c.statusError(response)
+		return nil, c.statusError(response)
 	}
 	content, err := io.ReadAll(io.LimitReader(response.Body, MaxResponseBytes))
 	if err == nil && into != nil && response.StatusCode != http.StatusNoContent {
 		err = json.Unmarshal(content, into)
 	}
 	if err != nil {
-		return &url.Error{Op: method, URL: request.URL.String(), Err: fmt.Errorf("invalid Redfish response: %w", err)}
+		return nil, &url.Error{Op: method, URL: request.URL.String(), Err: fmt.Errorf("invalid Redfish response: %w", err)}
 	}
-	return nil
+	return response.Header, nil
 }
 
 func (c *Client) newRequest(ctx context.Context, method string, target *url.URL, body any) (*http.Request, error) {
@@ -146,11 +158,13 @@ func (c *Client) DialWebSocket(ctx context.Context, path, uri string) (*websocke
 
 	stop := func() bool { return false }
 	defer func() { stop() }()
-	trace := &httptrace.ClientTrace{GotConn: func(info httptrace.GotConnInfo) { // the dialer ignores cancellation after this
+	hooks := &httptrace.ClientTrace{GotConn: func(info httptrace.GotConnInfo) { // the dialer ignores cancellation after this
 		stop = context.AfterFunc(ctx, func() { _ = info.Conn.Close() })
 	}}
 	dialer := websocket.Dialer{TLSClientConfig: c.transport.TLSClientConfig, Proxy: c.transport.Proxy, NetDialContext: c.transport.DialContext}
-	conn, response, err := dialer.DialContext(httptrace.WithClientTrace(ctx, trace), target.String(), c.header()) //nolint:bodyclose // the body is in memory
+	traced := trace.Start(ctx, http.MethodGet, target)
+	conn, response, err := dialer.DialContext(httptrace.WithClientTrace(ctx, hooks), target.String(), c.header()) //nolint:bodyclose // the body is in memory
+	traced(response, err)
 	if errors.Is(err, websocket.ErrBadHandshake) {
 		return nil, c.statusError(response)
 	}

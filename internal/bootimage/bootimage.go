@@ -41,10 +41,12 @@ func UploadedName(image string) string {
 }
 
 // Readable returns the image as a person would write it: the name of an upload is not percent-encoded.
+// It omits a query, which is long and may hold a signature.
 func Readable(image string) string {
 	if name := UploadedName(image); name != "" {
 		return uploadScheme + name
 	}
+	image, _, _ = strings.Cut(image, "?")
 	return image
 }
 

@@ -161,7 +161,7 @@ func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 	defer server.Close()
 	for _, line := range []string{"power off vm/prod-0", "boot vm/prod-0 --reinstall --iso http://images.example.test/a.iso"} {
 		out := runOnMember(t, server.URL, nil, line+trustFlag(t, server))
-		require.Contains(t, out, "using server "+server.URL+" with each VM's own BMC Secret\n")
+		require.Equal(t, 1, strings.Count(out, ": using "), out)
 		require.Contains(t, out, "prod-0: warning: Quorum is lost.\n")
 		require.NotContains(t, out, "warning: Started")
 	}

@@ -46,10 +46,10 @@ var (
 		"console": {"vm/prod-0"},
 		"replace": {"prod-0 --yes --left-etcd --iso http://127.0.0.1:1/a.iso"},
 	}
-	readFromBMC = []string{"list", "preflight"}
+	readFromBMC = []string{"list", "preflight", "ui"}
 	// These select and change objects through one API server.
-	changeThroughKubeconfig = []string{"abort", "adopt", "connect", "maintain", "override", "release", "restart", "controller", "serve"}
-	changeNoVM              = []string{"config", "doctor", "drain", "fsync-probe", "generate-password", "hash-password", "import", "lint", "simulate", "snippets", "status", "version"}
+	changeThroughKubeconfig = []string{"abort", "adopt", "connect", "maintain", "override", "release", "rolling-restart", "controller", "serve"}
+	changeNoVM              = []string{"config", "doctor", "check-drain", "fsync-probe", "generate-password", "hash-password", "import", "lint", "simulate", "snippets", "status", "version"}
 )
 
 func TestEveryCommandIsClassifiedByHowItChangesVMs(t *testing.T) {
@@ -240,7 +240,9 @@ func TestNoCommandReportsOnTheOriginalOfACopiedControlPlane(t *testing.T) {
 		out, _ = copied.run(t, addresses{member: copied.secure}, line)
 		require.Regexp(t, "prod-0 +Off|bmc: Each member's BMC", out)
 	}
+	out, _ := copied.run(t, addresses{member: original.secure}, "ui vm/prod-0 --no-browser")
+	require.Contains(t, out, anotherVM)
 	original.isReleased.Store(true)
-	out, _ := copied.run(t, addresses{member: original.secure}, "preflight -f -")
+	out, _ = copied.run(t, addresses{member: original.secure}, "preflight -f -")
 	require.Contains(t, out, noUID)
 }

@@ -43,7 +43,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 		require.Equal(t, cmdutil.ExitOK, Run(t.Context(), strings.Fields(line), Streams{Out: &out, Err: &errOut}, cmdutil.Factory{Env: noEnv, Connect: connectTo(cluster)}), &errOut)
 		return out.String()
 	}
-	require.Regexp(t, `^HOST +MEMBERS +BLOCKED BY\nhost-1 .*\nhost-0 `, output("maintain host-1 host-0 --dry-run"))
+	require.Regexp(t, `^NODE +MEMBERS +BLOCKED BY\nhost-1 .*\nhost-0 `, output("maintain host-1 host-0 --dry-run"))
 	require.Regexp(t, `(?s)^{.*"safe": true.*}\n$`, output("drain --check node/host-0 -o json"))
 	require.Regexp(t, `^---\ncontrolPlanes: \[\]\n`, output("status -w -o yaml --timeout 200ms"))
 

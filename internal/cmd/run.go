@@ -27,6 +27,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/replace"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/serve"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/webui"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -58,7 +59,10 @@ func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) e
 	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
 	// Cobra's usage errors are untyped, so treat any error before the command starts as one.
 	started := false
-	root.PersistentPreRun = func(*cobra.Command, []string) { started = true }
+	root.PersistentPreRun = func(command *cobra.Command, _ []string) {
+		started = true
+		cmdutil.StartTrace(command)
+	}
 	command, err := root.ExecuteContextC(ctx)
 	if err != nil && !started {
 		return cmdutil.UsageError(fmt.Errorf("%w (see %s --help)", err, command.CommandPath()))
@@ -84,18 +88,20 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)
-	addGroup(root, "Run", serve.NewCommand(f), controller.NewCommand(f), serve.NewSimulateCommand(f))
-	addGroup(root, "Set up and check",
-		configcheck.NewCommand(), generatepassword.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f),
-		preflight.NewCommand(f), lint.NewCommand(f), preflight.NewFsyncProbeCommand())
+	root.SetFlagErrorFunc(cmdutil.SuggestFlag)
+	addGroup(root, "Use VMs",
+		list.NewCommand(f), members.NewPowerCommand(f), members.NewBootCommand(f), members.NewEjectCommand(f),
+		console.NewCommand(f), webui.NewCommand(f))
 	addGroup(root, "Install a cluster",
-		members.NewSnippetsCommand(f), members.NewBootCommand(f), members.NewPowerCommand(f), members.NewEjectCommand(f),
-		console.NewCommand(f), list.NewCommand(f))
+		preflight.NewCommand(f), preflight.NewFsyncProbeCommand(), lint.NewCommand(f), members.NewSnippetsCommand(f), connect.NewCommand(f))
 	addGroup(root, "Manage control planes",
-		connect.NewCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
+		maintain.NewStatusCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
 	addGroup(root, "Maintain nodes",
-		maintain.NewStatusCommand(f), maintain.NewDrainCommand(f), maintain.NewMaintainCommand(f),
-		maintain.NewReleaseCommand(f), maintain.NewAbortCommand(f), maintain.NewOverrideCommand(f))
+		maintain.NewDrainCommand(f), maintain.NewMaintainCommand(f), maintain.NewReleaseCommand(f), maintain.NewAbortCommand(f),
+		maintain.NewOverrideCommand(f))
+	addGroup(root, "Set up and check the service",
+		configcheck.NewCommand(), generatepassword.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f))
+	addGroup(root, "Run the service", serve.NewCommand(f), controller.NewCommand(f), serve.NewSimulateCommand(f))
 	root.AddCommand(serve.NewImportCommand(f), newVersion())
 	f.AddCompletions(root)
 	return root

@@ -60,7 +60,9 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		want string
 	}{
 		"unknown flag":             {[]string{"serve", "--port=1"}, "unknown flag: --port (see kubevirt-redfish serve --help)"},
-		"drain without --check":    {[]string{"drain", "a"}, "drain requires --check and node names; use maintain to drain them (see kubevirt-redfish drain --help)"},
+		"drain without --check":    {[]string{"drain", "a"}, "use maintain to drain nodes, or check-drain to see whether that is safe (see kubevirt-redfish check-drain --help)"},
+		"mistyped flag":            {[]string{"status", "--wach"}, "unknown flag: --wach; did you mean --watch? (see kubevirt-redfish status --help)"},
+		"mistyped action":          {[]string{"power", "of", "a"}, `power requires status, on, off or restart, not "of"; did you mean off? (see kubevirt-redfish power --help)`},
 		"no nodes":                 {[]string{"maintain", "--follow"}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
 		"a blank selector":         {[]string{"maintain", "-l", " "}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
 		"invalid hold":             {[]string{"maintain", "a", "--hold=5"}, `--hold: "5" must be release, reboot, or a duration such as 10m (see kubevirt-redfish maintain --help)`},
@@ -68,7 +70,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"unknown flag at root":     {[]string{"--port=1"}, "unknown flag: --port (see kubevirt-redfish --help)"},
 		"unknown old style":        {[]string{"-port", "1"}, "unknown shorthand flag: 'p' in -port (see kubevirt-redfish --help)"},
 		"unknown command":          {[]string{"fly"}, `unknown command "fly" (see kubevirt-redfish --help)`},
-		"virtctl's verb":           {[]string{"start", "vm/a"}, `unknown command "start"; did you mean power or restart? (see kubevirt-redfish --help)`},
+		"virtctl's verb":           {[]string{"start", "vm/a"}, `unknown command "start"; did you mean power? (see kubevirt-redfish --help)`},
 		"misspelled command":       {[]string{"simulat"}, `unknown command "simulat"; did you mean simulate? (see kubevirt-redfish --help)`},
 		"transposed letters":       {[]string{"stauts"}, `unknown command "stauts"; did you mean status? (see kubevirt-redfish --help)`},
 		"two similar commands":     {[]string{"lsit"}, `unknown command "lsit"; did you mean lint or list? (see kubevirt-redfish --help)`},

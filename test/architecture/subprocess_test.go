@@ -16,10 +16,15 @@ import (
 
 const root = "../.."
 
+// opensBrowser starts no other program, and only test/ui lets it do that.
+const opensBrowser = commands + "/webui"
+
 // withoutSubprocess has the files that could start a subprocess, each with a check that it starts none in make check.
 var withoutSubprocess = map[string]func(t *testing.T, source string){
-	"internal/cmd/console_test.go":  requireServerInProcess,
-	"internal/cmd/identity_test.go": requireServerInProcess,
+	"internal/cmd/console_test.go":    requireServerInProcess,
+	"internal/cmd/standalone_test.go": requireServerInProcess,
+	"internal/cmd/secrets_test.go":    requireServerInProcess,
+	"internal/cmd/identity_test.go":   requireServerInProcess,
 	"kubevirt/sim/kubectl_test.go": func(t *testing.T, source string) {
 		require.Equal(t, strings.Count(source, "\nfunc Test"), strings.Count(source, "tier.Full("), "-short must skip each test")
 	},
@@ -35,7 +40,7 @@ func requireServerInProcess(t *testing.T, source string) {
 func TestOnlySuitesUnderTestStartSubprocesses(t *testing.T) {
 	var found []string
 	for path := range packages(t) {
-		if isUnder(path, "test") {
+		if isUnder(path, "test") || path == opensBrowser {
 			continue
 		}
 		files, err := filepath.Glob(filepath.Join(root, path, "*.go"))
@@ -72,6 +77,8 @@ func importsOf(t *testing.T, file string) []string {
 // canStartSubprocess follows imports only within this module.
 func canStartSubprocess(t *testing.T, path string) bool {
 	t.Helper()
-	importsExec := func(path string) bool { return slices.Contains(packages(t)[path].Imports, "os/exec") }
+	importsExec := func(path string) bool {
+		return path != opensBrowser && slices.Contains(packages(t)[path].Imports, "os/exec")
+	}
 	return path == "os/exec" || importsExec(path) || slices.ContainsFunc(packages(t)[path].Deps, importsExec)
 }

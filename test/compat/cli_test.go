@@ -32,7 +32,7 @@ func checkFlags(t *testing.T, r release) {
 			}
 			process := e2e.Run(t, nil, args...)
 			require.Zero(t, process.Exit(t))
-			require.Regexp(t, `Usage:\s+`+command+`\s`, process.Out.String())
+			require.Regexp(t, `Usage:\s+`+command+`\s|Aliases:\s+\S+, `+args[0]+`\n`, process.Out.String())
 
 			current := map[string]flag{}
 			for _, match := range helpLine.FindAllStringSubmatch(process.Out.String(), -1) {

@@ -43,7 +43,7 @@ func TestMistakesInExamplesAreFound(t *testing.T) {
 		"```sh\nbin/kubevirt-redfish status \\\n  --wach # comment\n```":  "--wach",
 		"```sh\ntrue && kubevirt-redfish stats > file\n```":               "unknown command",
 		"```console\n$ kubevirt-redfish lint --boot-mode 'U EFI'\n```":    "--boot-mode",
-		"\n    echo | timeout 5 kubevirt-redfish drain host-1 2> log &\n": "--check",
+		"\n    echo | timeout 5 kubevirt-redfish drain host-1 2> log &\n": "check-drain",
 	} {
 		found := invocations(examplesOf(page))
 		require.Len(t, found, 1, page)
@@ -66,7 +66,7 @@ var (
 	shellWord     = regexp.MustCompile(`\d?[<>]|[|&;)#]|(?:'[^']*'|"[^"]*"|[^\s|&;)<>'"])+`)
 	shellOperator = regexp.MustCompile(`^(\d?[<>]|[|&;)#])$`)
 	// expandWord removes quotes, and fills in what the reader would.
-	expandWord = strings.NewReplacer(`"`, "", "'", "", "~/", "", "$BMC_ADDRESS", "https://redfish.example.com/redfish/v1/Systems/cp1.node-0").Replace
+	expandWord = strings.NewReplacer(`"`, "", "'", "", "~/", "", "$SAMPLE_ISO", "http://127.0.0.1:1/installer.iso", "$BMC_ADDRESS", "https://redfish.example.com/redfish/v1/Systems/cp1.node-0").Replace
 	program    = regexp.MustCompile(`(?m)(?:^|[|&;(]|timeout \d+) *(?:\w+=\S* +)*(?:\S*bin/)?kubevirt-redfish `)
 )
 

@@ -71,7 +71,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return err
 	}
 	last.warn()
-	last.report("adopted; to apply the spec's policy to the members, run: kubevirt-redfish restart -n %s %s", o.Plane.Namespace, o.Plane.Name)
+	last.report("adopted; to apply the spec's policy to the members, run: kubevirt-redfish rolling-restart -n %s %s", o.Plane.Namespace, o.Plane.Name)
 	return nil
 }
 

@@ -18,6 +18,8 @@ type BMCFlags struct {
 	Login     LoginFlags
 	tls       TLSFlags
 	namespace namespaceFlag
+	// isFromEnvironment is true if URL is that of [URLVariable].
+	isFromEnvironment bool
 
 	// Transport is set by Validate.
 	Transport bmc.Transport
@@ -54,14 +56,15 @@ func (f *BMCFlags) Validate(factory Factory, cmd *cobra.Command) (err error) {
 	return f.Login.load(factory, cmd.InOrStdin())
 }
 
-// NewFinder may ask for a password. The finder names the server and the login on standard error.
+// NewFinder may ask for a password. The finder names the server and the login on standard error, unless the
+// command has already named the cluster.
 func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connection) (*bmcaccess.Finder, error) {
 	login, err := f.Login.Complete(ctx, cmd)
 	if err != nil {
 		return nil, err
 	}
 	return bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
-		Service: f.service, Namespace: string(f.namespace), Transport: f.Transport, Login: login,
+		Service: f.service, Namespace: string(f.namespace), Transport: f.Transport, Login: login, Quiet: c.isNamed,
 		Report: func(line string) { cmd.PrintErrf("%s: %s\n", Program, text.Printable(line)) },
 	}), nil
 }

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 var errTimeout = errors.New("--timeout exceeded")
@@ -20,7 +22,9 @@ type ClusterCommand struct {
 	// Namespace returns the namespace that must exist, or "" for none. Nil means the connection's, if the command has
 	// --namespace and runs without --all-namespaces.
 	Namespace func(*Connection) string
-	Run       func(ctx context.Context, c *Connection, args []string) error
+	// BMC is set if the command can also run with BMC credentials alone.
+	BMC *BMCFlags
+	Run func(ctx context.Context, c *Connection, args []string) error
 }
 
 // Always is the Changes of a command that has no read-only mode.
@@ -31,6 +35,7 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 	var selected kubeconfig.Flags
 	var timeout time.Duration
 	AddKubeconfigFlags(cmd, &selected)
+	cmd.Flags().BoolP("verbose", "v", false, "trace requests on standard error, without secrets")
 	if cmd.Flags().Lookup("timeout") == nil {
 		cmd.Flags().DurationVar(&timeout, "timeout", 0, "give up after this `TIME`, such as 30s (default: no limit)")
 	}
@@ -43,11 +48,11 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 		}
 		selected.Timeout, _ = cmd.Flags().GetDuration("timeout") // the flag exists
 		return WithTimeout(cmd.Context(), timeout, func(ctx context.Context) error {
-			connection, err := f.connection(ctx, cmd, selected)
+			connection, err := command.connect(ctx, f, cmd, selected)
 			if err != nil {
 				return err
 			}
-			if command.Changes != nil && command.Changes() {
+			if connection.isNamed = connection.Client != nil && command.Changes != nil && command.Changes(); connection.isNamed {
 				cmd.PrintErrf("%s: using cluster %s\n", Program, &connection.Cluster)
 			}
 			if err := connection.checkNamespace(ctx, command.requiredNamespace(cmd, connection)); err != nil {
@@ -57,6 +62,33 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 		})
 	}
 	return cmd
+}
+
+// StartTrace applies -v. Call it before the command runs.
+func StartTrace(cmd *cobra.Command) {
+	if verbose, _ := cmd.Flags().GetBool("verbose"); verbose {
+		cmd.SetContext(trace.To(cmd.Context(), log.New(cmd.ErrOrStderr(), "trace: ", log.Ltime)))
+	}
+}
+
+// connect does without Kubernetes if the environment names a server, or if the flags do and there is no kubeconfig.
+func (c ClusterCommand) connect(ctx context.Context, f Factory, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
+	if c.BMC == nil {
+		if f.urlFromEnvironment(cmd) != "" {
+			Warn(cmd, "$"+URLVariable+" is ignored, because "+cmd.Name()+" needs access to Kubernetes")
+		}
+		return f.connection(ctx, cmd, flags)
+	}
+	if !c.BMC.isFromEnvironment {
+		connection, err := f.connection(ctx, cmd, flags)
+		if !errors.Is(err, kubeconfig.ErrNotFound) {
+			return connection, err
+		}
+		if c.BMC.URL == "" || !c.BMC.Login.IsSet() {
+			return nil, fmt.Errorf("%w (use --kubeconfig, or --bmc-url and --username)", kubeconfig.ErrNotFound)
+		}
+	}
+	return &Connection{Cluster: kubeconfig.Cluster{Namespace: namespaceOf(cmd)}}, nil
 }
 
 func (c ClusterCommand) requiredNamespace(cmd *cobra.Command, connection *Connection) string {

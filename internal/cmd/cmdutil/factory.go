@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 // Factory gives commands what they need from outside the process.
@@ -35,7 +36,10 @@ type Factory struct {
 // Connection is the cluster that a command works on. Namespace is --namespace if that is set.
 type Connection struct {
 	kubeconfig.Cluster
+	// Client is nil for a command that runs with BMC credentials alone. Cluster then has only the namespace, if any.
 	Client client.WithWatch
+	// isNamed is true once the command has said which cluster it changes.
+	isNamed bool
 	// namespaces needs no discovery, unlike Client. It is nil in a connection from [Factory].Connect.
 	namespaces corev1client.NamespaceInterface
 }
@@ -46,10 +50,14 @@ func (f Factory) connection(ctx context.Context, cmd *cobra.Command, flags kubec
 	if err != nil {
 		return nil, err
 	}
-	if flag := cmd.Flag("namespace"); flag != nil {
-		connection.Namespace = cmp.Or(flag.Value.String(), connection.Namespace)
-	}
+	connection.Namespace = cmp.Or(namespaceOf(cmd), connection.Namespace)
 	return connection, nil
+}
+
+// namespaceOf returns the value of --namespace, or "".
+func namespaceOf(cmd *cobra.Command) string {
+	namespace, _ := cmd.Flags().GetString("namespace") // not every command has it
+	return namespace
 }
 
 // connect returns a client whose requests, including watches, time out after a minute at most.
@@ -63,6 +71,7 @@ func (f Factory) connect(ctx context.Context, cmd *cobra.Command, flags kubeconf
 	} else if err != nil {
 		return nil, err
 	}
+	cluster.Config.Wrap(trace.Transport)
 	config := rest.CopyConfig(cluster.Config)
 	config.Timeout = time.Minute
 	config.QPS = -1

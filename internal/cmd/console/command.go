@@ -35,9 +35,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "console vm/NAME|SYSTEM",
 		Short: "Attach to a system's serial console",
 		Long: "Attaches the terminal to a serial console through the Redfish service. Ctrl-] detaches.\n" +
-			"For vm/NAME, or a --selector that matches one VM, the server, its certificate and a login are found through the kubeconfig.\n" +
-			"SYSTEM needs no kubeconfig. It is a BMC address, or a system ID together with --url.\n" +
-			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.",
+			"A --selector must match one VM. SYSTEM is a BMC address, or a system ID together with --bmc-url.\n" +
+			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.\n\n" + cmdutil.BMCHelp,
 		Example: cmdutil.Example("console vm/node-0 -n cp1",
 			"console cp1.node-0 --url https://bmc.example.com --username admin --ca-file bmc.crt",
 			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.node-0 --token-file token"),
@@ -49,7 +48,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	f.bmc.AddTo(cmd)
 	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
 	cmd.Flags().DurationVar(&f.timeout, "timeout", 0, "give up finding the VM and the server after this `TIME` (default: no limit)")
-	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return f.attachToVM(ctx, cmd, c)
 	}}).RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -64,6 +63,11 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil {
 		return err
+	}
+	if namesServer := len(args) == 1 && strings.Contains(args[0], "://"); !namesServer {
+		if err := f.bmc.ReadEnvironment(f.factory, cmd); err != nil {
+			return err
+		}
 	}
 	switch {
 	case len(args) != 1 && f.vms.Labels == nil:
@@ -132,16 +136,16 @@ func (f *consoleFlags) attachToVM(ctx context.Context, cmd *cobra.Command, c *cm
 }
 
 func (f *consoleFlags) findVM(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (*bmcaccess.Access, error) {
-	targets, err := f.vms.Require(ctx, c.Client, c.Namespace)
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	if err != nil {
+		return nil, err
+	}
+	targets, err := finder.Require(ctx, f.vms, c.Namespace)
 	if err != nil {
 		return nil, err
 	}
 	if len(targets) > 1 {
 		return nil, fmt.Errorf("%d VMs match %s; choose one, such as vm/%s", len(targets), f.vms.Labels, targets[0].VM.Name)
-	}
-	finder, err := f.bmc.NewFinder(ctx, cmd, c)
-	if err != nil {
-		return nil, err
 	}
 	return finder.Find(ctx, targets[0])
 }

@@ -27,7 +27,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Short:   "List the exposed VMs with power, media and BMC address",
-		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Finds the server and a login through the kubeconfig. Read-only.",
+		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Read-only.\n\n" + cmdutil.BMCHelp,
 		Example: cmdutil.Example("list", "list -n cp1 -l role=worker -o wide"),
 		Args: func(cmd *cobra.Command, args []string) (err error) {
 			if err := cmdutil.NoArguments(cmd, args); err != nil {
@@ -36,28 +36,28 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			if f.vms, err = cmdutil.ParseVMs(cmd, nil); err != nil {
 				return err
 			}
-			return f.bmc.Validate(factory, cmd)
+			return cmp.Or(f.bmc.ReadEnvironment(factory, cmd), f.bmc.Validate(factory, cmd))
 		},
 	}
 	f.scope = cmdutil.AddScopeFlags(cmd)
 	cmdutil.AddSelectorFlag(cmd)
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	f.bmc.AddTo(cmd)
-	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: f.scope, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Namespace: f.scope, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
 	}})
 }
 
 func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
-	namespace := f.scope(c)
-	targets, err := f.vms.Read(ctx, c.Client, namespace)
-	if apierrors.IsForbidden(err) && namespace == "" {
-		return fmt.Errorf("%w (see --namespace)", err)
-	}
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
 	if err != nil {
 		return err
 	}
-	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	namespace := f.scope(c)
+	targets, err := finder.Select(ctx, f.vms, namespace)
+	if apierrors.IsForbidden(err) && namespace == "" {
+		return fmt.Errorf("%w (see --namespace)", err)
+	}
 	if err != nil {
 		return err
 	}

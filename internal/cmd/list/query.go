@@ -109,7 +109,7 @@ func (r *reader) readMedia(ctx context.Context, q *query) error {
 			Inserted  bool
 		}
 	}
-	if err := r.client.GetExpanded(ctx, q.access.Address.Path()+"/VirtualMedia", &drives); err != nil {
+	if err := r.client.GetExpanded(ctx, q.access.Address.Path()+"/VirtualMedia", nil, &drives); err != nil {
 		return err
 	}
 	for _, drive := range drives.Members {

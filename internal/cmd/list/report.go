@@ -107,11 +107,10 @@ func (r row) power() string {
 	return r.PowerState
 }
 
-// images omits queries, which are long and may hold a signature.
 func (r row) images() string {
 	images := make([]string, len(r.Media))
 	for i, m := range r.Media {
-		images[i], _, _ = strings.Cut(bootimage.Readable(m.Image), "?")
+		images[i] = bootimage.Readable(m.Image)
 	}
 	return strings.Join(images, ",")
 }

@@ -1,4 +1,4 @@
-// Package maintain implements the commands status, drain --check, maintain, release, abort, override and restart.
+// Package maintain implements the commands status, check-drain, maintain, release, abort, override and restart.
 //
 // It computes control plane state from cluster objects with the controllers' own rules, so the output is correct even
 // when no controller runs.

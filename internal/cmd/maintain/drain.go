@@ -24,19 +24,23 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 	var format cmdutil.Format
 	var check bool
 	cmd := &cobra.Command{
-		Use:   "drain --check NODE...",
-		Short: "Check whether nodes can be drained now",
+		Use:     "check-drain NODE...",
+		Aliases: []string{"drain"},
+		Short:   "Check whether nodes can be drained now",
 		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
 			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
-		Example: cmdutil.Example("drain --check host-1", "drain --check node/host-1 node/host-4 -o json"),
-		Args: func(_ *cobra.Command, args []string) error {
-			if !check || len(args) == 0 {
-				return errors.New("drain requires --check and node names; use maintain to drain them")
+		Example: cmdutil.Example("check-drain host-1", "check-drain node/host-1 node/host-4 -o json"),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if cmd.CalledAs() == "drain" && !check { // success would suggest that the nodes are empty
+				return errors.New("use maintain to drain nodes, or check-drain to see whether that is safe")
+			}
+			if len(args) == 0 {
+				return errors.New("check-drain requires node names")
 			}
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&check, "check", false, "only check (required)")
+	cmd.Flags().BoolVar(&check, "check", false, "required with the alias drain")
 	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide)
 	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {
 		c.wide = format == cmdutil.Wide
@@ -138,5 +142,5 @@ func (c runner) printOrder(cluster *maintenance.Cluster, nodes []string, allowDo
 		n := describeNode(cluster, name, cluster.Check([]string{name}, allowDowntime))
 		rows = append(rows, []string{name, strings.Join(n.Members, ","), strings.Join(n.Blockers, "; ")})
 	}
-	c.printTable("HOST\tMEMBERS\tBLOCKED BY", rows)
+	c.printTable("NODE\tMEMBERS\tBLOCKED BY", rows)
 }

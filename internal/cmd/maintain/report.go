@@ -29,7 +29,7 @@ func (r *Report) names() (names []string) {
 	return names
 }
 
-// DrainCheck is the output of drain --check, with the same rules as [Report].
+// DrainCheck is the output of check-drain, with the same rules as [Report].
 type DrainCheck struct {
 	Nodes         []string       `json:"nodes"`
 	Safe          bool           `json:"safe"`
@@ -184,7 +184,7 @@ func (c runner) printMembers(planes []ControlPlane) (long []string) {
 			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{problem}))
 		}
 	}
-	header := "CONTROL PLANE\tMEMBER\tHOST\tPHASE\tFOR"
+	header := "CONTROL PLANE\tMEMBER\tNODE\tPHASE\tFOR"
 	if c.wide {
 		header += "\tDATA\tAGENT\tADDRESSES"
 	}
@@ -205,5 +205,5 @@ func (c runner) printNodes(nodes []Node) {
 		}
 		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, members, yesNo(&n.SafeToDrain)})
 	}
-	c.printTable("HOST\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
+	c.printTable("NODE\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
 }

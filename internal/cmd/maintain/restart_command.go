@@ -14,15 +14,16 @@ import (
 func NewRestartCommand(factory cmdutil.Factory) *cobra.Command {
 	var o RestartOptions
 	cmd := &cobra.Command{
-		Use:   "restart NAME",
-		Short: "Restart a control plane's members one at a time",
+		Use:     "rolling-restart NAME",
+		Aliases: []string{"restart"},
+		Short:   "Restart a control plane's members one at a time",
 		Long: "Asks the controller to restart the running members of a VirtualizedControlPlane, each while all others are healthy,\n" +
 			"and shows the progress. The restart continues if this command ends.",
-		Example: cmdutil.Example("restart prod -n cp1", "restart vcp/prod --member prod-1"),
+		Example: cmdutil.Example("rolling-restart prod -n cp1", "rolling-restart vcp/prod --member prod-1"),
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) != 1 || args[0] == "":
-				return errors.New("restart requires the name of a control plane")
+				return errors.New("rolling-restart requires the name of a control plane")
 			case cmd.Flags().Changed("member") && len(o.Members) == 0:
 				return errors.New("--member is empty; omit it to select all members")
 			case o.Timeout < 0:

@@ -3,11 +3,13 @@ package members
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
@@ -49,6 +51,9 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 
 func (f *bootFlags) boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, vms targets) (err error) {
 	o := f.options
+	if o.diskFirst && c.Client == nil {
+		return fmt.Errorf("--disk-first %w", bmcaccess.ErrNeedsKubernetes)
+	}
 	o.cluster = c.Client
 	restartsWholePlane := f.restart && f.plane != "" && len(f.members) == 0
 	o.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)

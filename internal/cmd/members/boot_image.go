@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/upload"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
@@ -80,6 +81,9 @@ func (f *imageFlags) open(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 			return nil, err
 		}
 		return &image{uri: f.iso, access: f.source.sourceAccess}, nil
+	}
+	if c.Client == nil {
+		return nil, fmt.Errorf("--iso: give a URL, because uploading a file %w", bmcaccess.ErrNeedsKubernetes)
 	}
 	file, err := upload.Open(f.iso)
 	if err != nil {

@@ -126,7 +126,7 @@ func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 				d.snippet(t, SnippetOptions{Kind: kind, Warn: func(text string) { warnings += text }})
 				require.Contains(t, warnings, "overwrite the disks of prod-1,")
 			}
-			for _, kind := range []Kind{"baremetalhost", "capm3", "agent"} {
+			for _, kind := range []Kind{"baremetalhost", "capm3", "hosted"} {
 				d.Members = []string{"prod-1"}
 				out := d.snippet(t, SnippetOptions{Kind: kind})
 				require.Equal(t, "true", field(t, out, "spec.externallyProvisioned"))

@@ -40,7 +40,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It changes nothing if that would break quorum or lose a disk (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " restart.\n\n" + selectionHelp,
+			"It changes nothing if that would break quorum or lose a disk (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/node-0 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
@@ -102,8 +102,11 @@ func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets
 }
 
 func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 || !slices.Contains(powerActions, args[0]) {
+	if len(args) == 0 {
 		return errors.New("power requires status, on, off or restart, and the name of one control plane, vm/NAME or --selector")
+	}
+	if !slices.Contains(powerActions, args[0]) {
+		return fmt.Errorf("power requires status, on, off or restart, not %q%s", args[0], cmdutil.DidYouMean(args[0], powerActions))
 	}
 	f.action = args[0]
 	if err := f.parseArguments(cmd, args[1:]); err != nil {

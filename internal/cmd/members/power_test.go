@@ -32,7 +32,7 @@ func TestPowerReturnsOnceTheStateIsReached(t *testing.T) {
 	require.Regexp(t, "prod-1: Off\n$", s.run(t, "power off prod --member prod-1 --force"))
 	last, err := vmi()
 	require.True(t, apierrors.IsNotFound(err) || last.IsFinal())
-	require.Equal(t, "MEMBER   POWER   IMAGE\nprod-0   On      -\nprod-1   Off     -\nprod-2   On      -\n", s.run(t, "power status prod"))
+	require.Equal(t, "MEMBER   POWER   MEDIA\nprod-0   On      -\nprod-1   Off     -\nprod-2   On      -\n", s.run(t, "power status prod"))
 }
 
 func TestRestartDoesNotTakeTheOldGuestForTheNewOne(t *testing.T) {

@@ -2,9 +2,11 @@ package members
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -12,6 +14,9 @@ import (
 
 // assessRisks stands in for a server of an earlier release, which publishes no risks. It reads the VM's claims.
 func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk.Risk, err error) {
+	if t.cluster == nil {
+		return nil, fmt.Errorf("the server is too old to say what is at risk, so a change %w", bmcaccess.ErrNeedsKubernetes)
+	}
 	if err := t.readDisks(ctx, t.cluster, t.selected.Plane); err != nil {
 		return nil, err
 	}

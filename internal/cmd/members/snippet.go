@@ -21,7 +21,7 @@ import (
 type Kind string
 
 // Kinds returns all installation methods.
-func Kinds() []Kind { return []Kind{"abi", "ipi", "ztp", "baremetalhost", "capm3", "agent"} }
+func Kinds() []Kind { return []Kind{"abi", "ipi", "ztp", "baremetalhost", "capm3", "hosted"} }
 
 // SnippetOptions configures [ControlPlane.WriteSnippet].
 type SnippetOptions struct {

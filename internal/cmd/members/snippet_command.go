@@ -32,7 +32,7 @@ func NewSnippetsCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Print installer configuration for a control plane's members and for worker VMs",
 		Long: "Prints the members of the VirtualizedControlPlane NAME, the worker VMs that match --selector, or both, as installer YAML, " +
 			"including BMC passwords. Read-only.",
-		Example: cmdutil.Example("snippets abi prod -n cp1 --ca-file bmc.crt", "snippets agent -n workers -l role=worker --bmc-url https://redfish.example.com"),
+		Example: cmdutil.Example("snippets abi prod -n cp1 --ca-file bmc.crt", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com"),
 		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
 			factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes), cobra.NoFileCompletions),
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -54,7 +54,7 @@ func NewSnippetsCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.username, "username", "", "BMC user `NAME` for workers without their own credentials")
 	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the password of --username")
 	flags.StringVar(&f.TargetNamespace, "target-namespace", "", "`NAMESPACE` of the printed objects (default: the target cluster's name)")
-	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for agent (default: the target cluster's name)")
+	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name)")
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate")
 	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
 	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite the disks of VMs that have already run")
@@ -71,6 +71,9 @@ func NewSnippetsCommand(factory cmdutil.Factory) *cobra.Command {
 
 func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err error) {
 	kinds, hasSelector := text.Strings(Kinds()), cmd.Flags().Changed("selector")
+	if len(args) > 0 && args[0] == "agent" { // its released name, which suggests the Agent-based Installer
+		args = append([]string{"hosted"}, args[1:]...)
+	}
 	if len(args) == 2 {
 		f.name = args[1]
 	}

@@ -55,14 +55,14 @@ func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
 	})
 	d.plane.Status.Members[0].Installed, d.plane.Status.Members[0].Addresses = true, []string{"192.0.2.10"}
 	d.BMC = "https://[2001:db8::1]:8443"
-	for _, kind := range []Kind{"abi", "ztp", "agent"} {
+	for _, kind := range []Kind{"abi", "ztp", "hosted"} {
 		requireGolden(t, kind+"-single", d.snippet(t, SnippetOptions{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true}))
 	}
 }
 
 func TestSnippetsOfADualStackClusterWithAnEtcdDiskAndAWorker(t *testing.T) {
 	d := dualStack(t)
-	for _, kind := range []Kind{"abi", "ztp", "capm3", "agent"} {
+	for _, kind := range []Kind{"abi", "ztp", "capm3", "hosted"} {
 		requireGolden(t, kind+"-static", d.snippet(t, SnippetOptions{Kind: kind}))
 	}
 }

@@ -3,6 +3,7 @@ package members
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -43,6 +44,27 @@ func selectMembers(ctx context.Context, c client.Reader, s Selection) (selected 
 		selected = append(selected, bmcaccess.Target{VM: m.vm, Plane: p.VirtualizedControlPlane})
 	}
 	return selected, nil
+}
+
+// selectMemberSystems is selectMembers without Kubernetes.
+func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s Selection) ([]bmcaccess.Target, error) {
+	visible, size, err := finder.SelectMembers(ctx, s.Namespace, s.Name)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(visible) == 0:
+		return nil, fmt.Errorf("control plane %s in namespace %s: %w", s.Name, s.Namespace, bmcaccess.ErrNoSystem)
+	case len(visible) < size && len(s.Members) == 0:
+		return nil, fmt.Errorf("this login sees only %d of the %d members of %s; name them with --member", len(visible), size, s.Name)
+	}
+	var names []string
+	for _, t := range visible {
+		names = append(names, t.VM.Name)
+	}
+	if err := s.checkNames(names, nil); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(visible, func(t bmcaccess.Target) bool { return !s.includes(t.VM.Name) }), nil
 }
 
 // readTargets treats a member the same however it was selected.

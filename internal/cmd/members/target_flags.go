@@ -11,8 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
@@ -20,7 +18,7 @@ import (
 
 // selectionHelp ends the description of each command with [targetFlags].
 const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane; vm/NAME and --selector take any exposed VM.\n" +
-	"The server, its certificate and a login are found through the kubeconfig, unless flags give them."
+	cmdutil.BMCHelp
 
 // targetFlags holds the flags of the commands that send Redfish requests to VMs.
 type targetFlags struct {
@@ -71,12 +69,12 @@ func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
 	case f.vms.IsSet() && cmd.Flags().Changed("member"):
 		return errors.New("--member applies only to a control plane")
 	}
-	return cmp.Or(validateMemberFlag(cmd, f.members), f.bmc.Validate(f.factory, cmd))
+	return cmp.Or(validateMemberFlag(cmd, f.members), f.bmc.ReadEnvironment(f.factory, cmd), f.bmc.Validate(f.factory, cmd))
 }
 
 // withTargets is [cmdutil.Factory.WithCluster] for a command that works on the selected VMs.
 func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection, targets) error) *cobra.Command {
-	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
 			vms, err := f.read(ctx, cmd, c)
 			if err != nil {
@@ -88,11 +86,11 @@ func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run f
 }
 
 func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (targets, error) {
-	selected, err := f.selectVMs(ctx, c)
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
 	if err != nil {
 		return nil, err
 	}
-	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	selected, err := f.selectVMs(ctx, c, finder)
 	if err != nil {
 		return nil, err
 	}
@@ -103,27 +101,39 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return vms, err
 }
 
-func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection) ([]bmcaccess.Target, error) {
-	if f.vms.IsSet() {
-		return f.vms.Require(ctx, c.Client, c.Namespace)
+func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection, finder *bmcaccess.Finder) (selected []bmcaccess.Target, err error) {
+	members := Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members}
+	switch {
+	case f.vms.IsSet():
+		selected, err = finder.Require(ctx, f.vms, c.Namespace)
+	case c.Client == nil:
+		selected, err = selectMemberSystems(ctx, finder, members)
+	default:
+		selected, err = selectMembers(ctx, c.Client, members)
 	}
-	selected, err := selectMembers(ctx, c.Client, Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members})
-	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-		return nil, cmp.Or(suggestVM(ctx, c, f.plane), err)
+	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || errors.Is(err, bmcaccess.ErrNoSystem)
+	if isAbsent || errors.Is(err, bmcaccess.ErrNoNamespace) {
+		return nil, cmp.Or(f.suggestVM(ctx, finder, c.Namespace), err)
+	}
+	if c.Client == nil {
+		err = cmdutil.ExplainTLSError(err)
 	}
 	return selected, err
 }
 
-// suggestVM returns an error with the right argument if name is a VM's name or system ID, and nil otherwise.
-func suggestVM(ctx context.Context, c *cmdutil.Connection, name string) error {
+// suggestVM returns an error with the right argument if the user gave a system ID, or a VM's name for a control plane's.
+func (f *targetFlags) suggestVM(ctx context.Context, finder *bmcaccess.Finder, namespace string) error {
 	exists := func(namespace, name string) bool {
-		return c.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &kubevirtv1.VirtualMachine{}) == nil
+		_, err := finder.Select(ctx, bmcaccess.Selection{Names: []string{name}}, namespace)
+		return err == nil
 	}
-	if exists(c.Namespace, name) {
-		return fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", name)
+	if f.plane != "" && exists(namespace, f.plane) {
+		return fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", f.plane)
 	}
-	if namespace, vm, ok := strings.Cut(name, "."); ok && exists(namespace, vm) {
-		return fmt.Errorf("%s is a system ID, not a control plane; write vm/%s -n %s", name, vm, namespace)
+	for _, id := range append([]string{f.plane}, f.vms.Names...) {
+		if namespace, vm, ok := strings.Cut(id, "."); ok && exists(namespace, vm) {
+			return fmt.Errorf("%s is a system ID; write vm/%s -n %s", id, vm, namespace)
+		}
 	}
 	return nil
 }

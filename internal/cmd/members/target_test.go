@@ -55,7 +55,7 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	s.addPlainVM(t, "plain", exposed)
 	s.iso = iso.File(t, "agent(1).iso", "GUEST-CONTENT live")
 	require.Contains(t, s.boot(t, "plain"), "not a control plane; write vm/plain")
-	require.Contains(t, s.boot(t, "default.plain"), "not a control plane; write vm/plain -n default")
+	require.Contains(t, s.boot(t, "default.plain"), "a system ID; write vm/plain -n default")
 	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started with the image\n", s.boot(t, "vm/plain"))
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
@@ -112,7 +112,7 @@ func TestListsHaveKubectlsFormats(t *testing.T) {
 		"list -o wide":                    `^NAMESPACE +NAME .* CONTROL PLANE\ndefault +plain +Off +- +\S+ +OK +- +-\ndefault +prod-0 .* prod\n`,
 		"list -l redfish-enabled -o yaml": `^vms:\n- bmcAddress: \S+\n  health: OK\n  name: plain\n  namespace: default\n  powerState: "Off"\n$`,
 		"list -l typo -o json":            `"vms": \[\]`,
-		"power status vm/plain -o wide":   `^NAME +POWER +IMAGE +BMC ADDRESS\nplain +Off +- +\S+default.plain\n$`,
+		"power status vm/plain -o wide":   `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +Off +- +\S+default.plain\n$`,
 		"power status prod -o name":       `^vm/prod-0\nvm/prod-1\nvm/prod-2\n$`,
 	} {
 		require.Regexp(t, want, s.run(t, line))

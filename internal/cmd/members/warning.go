@@ -19,7 +19,7 @@ func (s *snippet) warnings() []string {
 	if s.NewCluster() && s.For("abi", "ipi", "ztp") {
 		warnings = append(warnings, s.clusterWarnings()...)
 	}
-	if s.For("abi", "ipi", "ztp", "agent") {
+	if s.For("abi", "ipi", "ztp", "hosted") {
 		warnings = append(warnings, s.hostWarnings(s.sizeProblem)...)
 	}
 	warnings = append(warnings, s.hostWarnings((*host).efiProblem)...)

@@ -137,7 +137,7 @@ func TestSnippetsWarnAboutNetworksThatTheInstallerRefuses(t *testing.T) {
 }
 
 func TestSnippetsWarnAboutHostsBelowTheMinimumSize(t *testing.T) {
-	const openShift = "abi ipi ztp agent"
+	const openShift = "abi ipi ztp hosted"
 	refusals{
 		"smallest members":     {variant: variant{spec: "{cpu: 4, rootDisk: {size: 100G}}"}},
 		"small members":        {variant{spec: "{cpu: 2, memory: 8Gi, rootDisk: {size: 40Gi}}"}, openShift, "prod-0, prod-1, prod-2: OpenShift needs 4 CPUs, 16Gi of memory, a root disk of 100G"},
@@ -161,7 +161,7 @@ func TestSnippetsWarnAboutHostsBelowTheMinimumSize(t *testing.T) {
 }
 
 func TestSnippetsWarnAboutAWorkerThatLosesItsBootEntries(t *testing.T) {
-	const all = "abi ipi ztp baremetalhost capm3 agent"
+	const all = "abi ipi ztp baremetalhost capm3 hosted"
 	refusals{
 		"UEFI":        {variant{worker: domain(t, "firmware: {bootloader: {efi: {secureBoot: false}}}")}, all, "worker-0: EFI boot entries are lost"},
 		"Secure Boot": {variant{worker: domain(t, "firmware: {bootloader: {efi: {persistent: false}}}")}, all, "efi.persistent"},

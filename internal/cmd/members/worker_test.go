@@ -68,7 +68,7 @@ func TestWorkersNeedNoControlPlane(t *testing.T) {
 	second := d.addWorker()
 	second.Annotations, d.Username, d.Password = nil, "installer", "shared"
 	second.Spec.Template.Spec.Domain.Firmware = &kubevirtv1.Firmware{Bootloader: &kubevirtv1.Bootloader{EFI: &kubevirtv1.EFI{}}}
-	for _, kind := range []Kind{"abi", "ipi", "ztp", "capm3", "agent"} {
+	for _, kind := range []Kind{"abi", "ipi", "ztp", "capm3", "hosted"} {
 		requireGolden(t, kind+"-workers", d.snippet(t, SnippetOptions{Kind: kind}))
 	}
 }

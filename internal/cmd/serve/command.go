@@ -75,7 +75,7 @@ func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Comman
 	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` that stores sessions, accounts, the certificate and BMC credentials (default: the pod's, else none)")
 	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
-	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or a sample of three")
+	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or the samples")
 	flags.Lookup("simulate").NoOptDefVal = sampleFleet
 	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the admin password, for --simulate without a configuration file (default: generated)")
 	flags.StringVar(&o.AdminPasswordSecret, "admin-password-secret", "", "`NAME` of the Secret that is mounted as the password file of the user admin; if its key password is empty, one is generated")

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/portforward"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
 // Options holds what the user has given. Everything else is found.
@@ -27,6 +28,8 @@ type Options struct {
 	PreferSharedLogin bool
 	// Report gets a line for each combination of server and login, and for what was passed over.
 	Report func(line string)
+	// Quiet leaves the server and the login to the trace.
+	Quiet bool
 }
 
 // Finder remembers what it has read. It is not safe for concurrent use.
@@ -48,7 +51,7 @@ type Finder struct {
 
 type dialFunc = func(ctx context.Context, network, address string) (net.Conn, error)
 
-// NewFinder makes no request.
+// NewFinder makes no request. c may be nil if the options have a service and a login.
 func NewFinder(c client.Reader, cluster kubeconfig.Cluster, o Options) *Finder {
 	return &Finder{
 		Options: o, reader: c, cluster: cluster, forward: portforward.Dialer,
@@ -75,12 +78,37 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.report(fmt.Sprintf("using server %s with %s", r, login.Description))
+	f.announce(ctx, r, login)
 	return &Access{
 		Address:   bmc.AddressOf(r.service, t.VM.Namespace, t.VM.Name),
 		Published: cmp.Or(published, bmc.AddressOf(cmp.Or(r.published, r.service), t.VM.Namespace, t.VM.Name).String()),
 		Login:     login, route: r, isNamedByUser: f.Service != "", cluster: f.reader, target: t, server: f.server,
 	}, nil
+}
+
+// Connect returns a client for the server as a whole.
+func (f *Finder) Connect(ctx context.Context) (_ *bmc.Client, err error) {
+	login := &f.Login
+	if login.Authorization == "" {
+		if login, err = f.sharedLogin(ctx); err != nil {
+			return nil, fmt.Errorf("%w: %w; use --username, or name a VM that has its own Secret", ErrNoLogin, err)
+		}
+	}
+	r, err := f.findRoute(ctx, routeKey{borrowed: login.origin == borrowed})
+	if err != nil {
+		return nil, err
+	}
+	f.announce(ctx, r, *login)
+	return bmc.NewClient(r.service, login.Authorization, r.transport), nil
+}
+
+func (f *Finder) announce(ctx context.Context, r route, login Login) {
+	line := fmt.Sprintf("using server %s with %s", r, login.Description)
+	if f.Quiet {
+		trace.Print(ctx, line)
+	} else {
+		f.report(line)
+	}
 }
 
 func (f *Finder) report(line string) {

@@ -53,6 +53,9 @@ func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
 	if err := a.ReadSystem(ctx, c, &system); err != nil || system.Oem.KubeVirt.UID != "" {
 		return err
 	}
+	if a.cluster == nil { // the VM was selected on this very server
+		return nil
+	}
 	// A name is enough if the server is this cluster's, and the name still belongs to the VM.
 	if err := a.verifyCluster(ctx, c); err != nil {
 		return err

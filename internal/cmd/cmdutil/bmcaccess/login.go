@@ -152,6 +152,8 @@ func bearerOf(ctx context.Context, cluster *rest.Config) string {
 	if cluster.Impersonate.UserName != "" {
 		return ""
 	}
+	cluster = rest.CopyConfig(cluster)
+	cluster.WrapTransport = nil // the trace would show a request that is never sent
 	var recorder authorizationRecorder
 	wrapped, err := rest.HTTPWrappersForConfig(cluster, &recorder)
 	if err != nil {

@@ -54,7 +54,8 @@ func (f *Finder) findRoute(ctx context.Context, key routeKey) (route, error) {
 }
 
 func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
-	if f.Service != "" && !key.borrowed && f.hasTrustFlag() { // nothing is left to find
+	isAllGiven := f.Service != "" && !key.borrowed && f.hasTrustFlag()
+	if isAllGiven || f.reader == nil {
 		return f.direct(f.Service), nil
 	}
 	_, err := f.findServer(ctx)

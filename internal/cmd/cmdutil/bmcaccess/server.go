@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/x509"
 	"encoding/pem"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -65,6 +66,9 @@ func (f *Finder) findNamespace(ctx context.Context) (string, error) {
 	location, err := install.Locate(ctx, f.reader)
 	if err != nil {
 		return "", fmt.Errorf("%w (see --server-namespace)", err)
+	}
+	if !location.Trusted && install.IsSimulator(ctx, f.reader) {
+		return "", errors.New("the simulator has no installation to find (see the commands that serve --simulate prints)")
 	}
 	if !location.Trusted {
 		return "", fmt.Errorf("no ClusterRoleBinding %s that you may read says where the server is (see --server-namespace)", install.IdentityBinding)

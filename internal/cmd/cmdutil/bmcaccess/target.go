@@ -19,6 +19,7 @@ import (
 
 // Target is a VM that a command works on.
 type Target struct {
+	// VM has only its namespace, name and UID if the command has no access to Kubernetes.
 	VM *kubevirtv1.VirtualMachine
 	// Plane is the control plane that manages the VM, or nil.
 	Plane *v1alpha1.VirtualizedControlPlane
@@ -47,25 +48,32 @@ type Selection struct {
 // IsSet is false for the zero value.
 func (s Selection) IsSet() bool { return len(s.Names) > 0 || s.Labels != nil }
 
-// Require is [Selection.Read] for a command that needs at least one VM.
-func (s Selection) Require(ctx context.Context, c client.Reader, namespace string) ([]Target, error) {
-	targets, err := s.Read(ctx, c, namespace)
+func (s Selection) sortedNames() []string {
+	return slices.Compact(slices.Sorted(slices.Values(s.Names)))
+}
+
+// Require is [Finder.Select] for a command that needs at least one VM.
+func (f *Finder) Require(ctx context.Context, s Selection, namespace string) ([]Target, error) {
+	targets, err := f.Select(ctx, s, namespace)
 	if err == nil && len(targets) == 0 {
 		return nil, fmt.Errorf("no VM in namespace %s matches %s", namespace, s.Labels)
 	}
 	return targets, err
 }
 
-// Read returns each VM once, sorted. Without names, an empty namespace stands for all, and so do nil labels.
-func (s Selection) Read(ctx context.Context, c client.Reader, namespace string) ([]Target, error) {
-	vms, err := s.readVMs(ctx, c, namespace)
+// Select returns each VM once, sorted. Without names, an empty namespace stands for all, and so do nil labels.
+func (f *Finder) Select(ctx context.Context, s Selection, namespace string) ([]Target, error) {
+	if f.reader == nil {
+		return f.selectSystems(ctx, s, namespace)
+	}
+	vms, err := s.readVMs(ctx, f.reader, namespace)
 	if err != nil {
 		return nil, err
 	}
 	targets := make([]Target, len(vms))
 	for i := range vms {
 		targets[i].VM = &vms[i]
-		if err := targets[i].readPlane(ctx, c); err != nil {
+		if err := targets[i].readPlane(ctx, f.reader); err != nil {
 			return nil, fmt.Errorf("failed to read the control plane of VM %s: %w", vms[i].Name, err)
 		}
 	}
@@ -81,7 +89,7 @@ func (s Selection) readVMs(ctx context.Context, c client.Reader, namespace strin
 		})
 		return list.Items, err
 	}
-	names := slices.Compact(slices.Sorted(slices.Values(s.Names)))
+	names := s.sortedNames()
 	vms := make([]kubevirtv1.VirtualMachine, len(names))
 	for i, name := range names {
 		if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &vms[i]); err != nil {

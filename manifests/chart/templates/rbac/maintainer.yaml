@@ -1,4 +1,4 @@
-# Permissions for `kubevirt-redfish status`, `drain --check`, `maintain`, `release`, `abort` and `restart`:
+# Permissions for `kubevirt-redfish status`, `check-drain`, `maintain`, `release`, `abort` and `rolling-restart`:
 # kubectl create clusterrolebinding NAME --clusterrole kubevirt-redfish-maintainer --group GROUP
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

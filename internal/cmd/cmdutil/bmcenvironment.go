@@ -1,0 +1,68 @@
+package cmdutil
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+)
+
+// These variables name a server in place of a kubeconfig. The others count only together with URLVariable, so that the
+// settings for one server never apply to another.
+const (
+	URLVariable      = "KUBEVIRT_REDFISH_BMC_URL"
+	UsernameVariable = "KUBEVIRT_REDFISH_USERNAME"
+	CAFileVariable   = "KUBEVIRT_REDFISH_CA_FILE"
+	InsecureVariable = "KUBEVIRT_REDFISH_INSECURE"
+)
+
+// BMCHelp ends the description of each command that works with BMC credentials alone.
+const BMCHelp = "The server, its certificate and a login are found through the kubeconfig, unless flags give them.\n" +
+	"Without a kubeconfig, give --bmc-url and --username, or set $" + URLVariable + " and $" + UsernameVariable + "."
+
+// urlFromEnvironment returns "" if the command line says where to connect, or as whom in Kubernetes.
+func (f Factory) urlFromEnvironment(cmd *cobra.Command) string {
+	if slices.ContainsFunc([]string{"bmc-url", "url", "kubeconfig", "context", "as", "server-namespace"}, cmd.Flags().Changed) {
+		return ""
+	}
+	return f.variable(URLVariable)
+}
+
+func (f Factory) variable(name string) string {
+	value, _ := f.Env(name)
+	return value
+}
+
+// ReadEnvironment fills in the flags that are not set. Call it before [BMCFlags.Validate].
+func (f *BMCFlags) ReadEnvironment(factory Factory, cmd *cobra.Command) (err error) {
+	url := factory.urlFromEnvironment(cmd)
+	if url == "" {
+		return nil
+	}
+	if _, err := bmc.ParseService(url); err != nil {
+		return fmt.Errorf("$%s %w", URLVariable, err)
+	}
+	f.URL, f.isFromEnvironment = url, true
+	if f.Login.tokenFile == "" {
+		f.Login.login.Username = cmp.Or(f.Login.login.Username, factory.variable(UsernameVariable))
+	}
+	if !f.Login.IsSet() {
+		return errors.New("$" + URLVariable + " requires $" + UsernameVariable + ", --username or --token-file")
+	}
+	if cmd.Flags().Changed("ca-file") || cmd.Flags().Changed("insecure") {
+		return nil
+	}
+	f.tls.caFile = factory.variable(CAFileVariable)
+	if f.tls.insecure, err = strconv.ParseBool(cmp.Or(factory.variable(InsecureVariable), "false")); err != nil {
+		return errors.New("$" + InsecureVariable + " must be true or false")
+	}
+	if f.tls.insecure && f.tls.caFile != "" {
+		return errors.New("$" + CAFileVariable + " and $" + InsecureVariable + " are mutually exclusive")
+	}
+	return nil
+}

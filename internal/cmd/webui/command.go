@@ -1,0 +1,145 @@
+package webui
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
+)
+
+const (
+	headerTimeout = time.Minute
+	logoutTimeout = 10 * time.Second
+)
+
+type uiFlags struct {
+	factory   cmdutil.Factory
+	bmc       cmdutil.BMCFlags
+	vms       bmcaccess.Selection
+	port      uint16
+	noBrowser bool
+}
+
+// NewCommand returns the command ui.
+func NewCommand(factory cmdutil.Factory) *cobra.Command {
+	f := uiFlags{factory: factory}
+	cmd := &cobra.Command{
+		Use:   "ui [vm/NAME]",
+		Short: "Open the web UI, logged in",
+		Long: "Forwards a local port to the web UI, and opens it in $BROWSER or the default browser. Ctrl-C logs out.\n" +
+			"The link logs in once, within two minutes.\n\n" + cmdutil.BMCHelp,
+		Example:           cmdutil.Example("ui", "ui vm/node-0 -n cp1", "ui --no-browser --port 9000"),
+		SuggestFor:        []string{"vnc", "web", "dashboard", "open"},
+		Args:              f.validate,
+		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
+	}
+	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
+	f.bmc.AddTo(cmd)
+	cmd.Flags().Uint16Var(&f.port, "port", 0, "`PORT` to listen on at 127.0.0.1 (default: any free one)")
+	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "only print the link")
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
+	}})
+}
+
+func (f *uiFlags) validate(cmd *cobra.Command, args []string) error {
+	if len(args) > 1 {
+		return errors.New("ui takes at most one vm/NAME")
+	}
+	if len(args) == 1 {
+		name, err := cmdutil.VMType.Name(args[0])
+		if err != nil {
+			return err
+		}
+		f.vms.Names = []string{name}
+	}
+	return cmp.Or(f.bmc.ReadEnvironment(f.factory, cmd), f.bmc.Validate(f.factory, cmd))
+}
+
+func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	client, page, err := f.connect(ctx, cmd, c)
+	if err != nil {
+		return err
+	}
+	defer client.CloseIdleConnections()
+	session, err := client.OpenSession(ctx)
+	if errors.Is(err, bmc.ErrNoPassword) {
+		return errors.New("the web UI takes no Kubernetes token; use --username")
+	} else if err != nil {
+		return err
+	}
+	defer logOut(ctx, cmd, client, session)
+	return f.serve(ctx, cmd, client, newLogin(session, page))
+}
+
+// connect also returns the page to open.
+func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (client *bmc.Client, page string, err error) {
+	finder, err := f.bmc.NewFinder(ctx, cmd, c)
+	if err != nil {
+		return nil, "", err
+	}
+	if !f.vms.IsSet() {
+		client, err := finder.Connect(ctx)
+		return client, ui.Path, err
+	}
+	targets, err := finder.Require(ctx, f.vms, c.Namespace)
+	if err != nil {
+		return nil, "", err
+	}
+	access, err := finder.Find(ctx, targets[0])
+	if err != nil {
+		return nil, "", err
+	}
+	client = access.NewClient()
+	client.BeforeChange = nil // logging out must work after the VM is gone
+	if err := access.Verify(ctx, client); err != nil {
+		client.CloseIdleConnections()
+		return nil, "", fmt.Errorf("VM %s: %w", targets[0].VM.Name, err)
+	}
+	return client, ui.Path + "#/systems/" + url.PathEscape(access.Address.SystemID), nil
+}
+
+// serve returns when ctx is done.
+func (f *uiFlags) serve(ctx context.Context, cmd *cobra.Command, client *bmc.Client, login *login) error {
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", fmt.Sprint("127.0.0.1:", f.port))
+	if err != nil {
+		return fmt.Errorf("%w (see --port)", err)
+	}
+	server := &http.Server{
+		Handler: newHandler(client, login), ReadHeaderTimeout: headerTimeout,
+		BaseContext: func(net.Listener) context.Context { return ctx },
+	}
+	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
+	link := login.link(listener.Addr())
+	cmd.PrintErrf("%s: this link logs in once, within two minutes; press Ctrl-C to log out\n", cmdutil.Program)
+	_, _ = fmt.Fprintln(cmd.OutOrStdout(), link)
+	if !f.noBrowser {
+		if err := openBrowser(ctx, f.factory.Env, link); err != nil {
+			cmdutil.Warn(cmd, "failed to start a browser, so open the link yourself: "+err.Error())
+		}
+	}
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return err
+	}
+	return nil
+}
+
+func logOut(ctx context.Context, cmd *cobra.Command, client *bmc.Client, session bmc.Session) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), logoutTimeout)
+	defer cancel()
+	err := client.Send(ctx, http.MethodDelete, session.Path, nil, nil)
+	if err != nil && !bmc.HasStatus(err, http.StatusNotFound) {
+		cmdutil.Warn(cmd, "failed to log out, so the session may last until it times out: "+err.Error())
+	}
+}
