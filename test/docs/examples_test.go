@@ -1,8 +1,6 @@
 package docs
 
 import (
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -24,22 +22,18 @@ func TestExamples(t *testing.T) {
 		run(t, exec.CommandContext(t.Context(), "go", "build", "-C", root, "-ldflags=-s -w", "-o", binary, "./cmd/kubevirt-redfish"))
 	}
 
-	t.Run("the quick start powers on a VM", func(t *testing.T) {
-		blocks := codeBlocks(readSection(t, "README.md", "Quick start"), "sh")
-		require.Len(t, blocks, 2)
-		require.Regexp(t, `^make run `, blocks[0])
-		output := startServer(t, binary).runScript(t, blocks[1])
-		require.Regexp(t, `(?s)"PowerState":"Off".*"PowerState":"(Powering)?On"`, output)
-		require.NotContains(t, output, `"error"`)
+	t.Run("the quick start runs as printed", func(t *testing.T) {
+		t.Parallel()
+		startServer(t, binary).followQuickStart(t)
 	})
 
+	t.Run("the banner's commands run without a warning", func(t *testing.T) { startServer(t, binary).followBanner(t) })
+
 	t.Run("a simulated VM installs from an ISO", func(t *testing.T) {
-		blocks := codeBlocks(readSection(t, "docs/simulator.md", "Install a VM from an ISO"), "sh")
-		require.Len(t, blocks, 1)
+		t.Parallel()
+		script := codeBlocks(readSection(t, "docs/simulator.md", "Install a VM from an ISO"), "sh")[0]
 		s := startServer(t, binary)
-		images := httptest.NewServer(http.FileServer(http.Dir(s.dir)))
-		defer images.Close()
-		require.Regexp(t, `^(20\d\n){3}$`, s.runScript(t, strings.ReplaceAll(blocks[0], "http://127.0.0.1:8000", images.URL)))
+		require.Regexp(t, `^(20\d\n){3}$`, s.runScript(t, script))
 		s.awaitOutput(t, `(?s)(from=kubevirt-redfish-cd .*installed=root .*from=root )`)
 	})
 
@@ -97,7 +91,9 @@ func startServer(t *testing.T, binary string) server {
 	s := server{dir: t.TempDir()}
 	output, err := os.Create(filepath.Join(s.dir, "output"))
 	require.NoError(t, err)
-	cmd := s.command(t, binary, strings.Fields(recipe[0]+" --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")...)
+	require.NoError(t, os.Mkdir(s.dir+"/bin", 0o700))
+	require.NoError(t, os.Symlink(binary, s.dir+"/bin/kubevirt-redfish"))
+	cmd := s.command(t, "bin/kubevirt-redfish", strings.Fields(recipe[0]+" --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")...)
 	cmd.Stdout, cmd.Stderr = output, output
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() {
@@ -112,20 +108,20 @@ func startServer(t *testing.T, binary string) server {
 	return s
 }
 
-// command keeps the developer's proxy, configuration and key pair out of the test.
+// environment keeps the developer's proxy, configuration and key pair out of the test.
+func (s server) environment() []string { return []string{"HOME=" + s.dir, "PATH=" + os.Getenv("PATH")} }
+
 func (s server) command(t *testing.T, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(t.Context(), name, args...)
-	cmd.Dir, cmd.Env = s.dir, []string{"HOME=" + s.dir, "PATH=" + os.Getenv("PATH")}
+	cmd.Dir, cmd.Env = s.dir, s.environment()
 	return cmd
 }
 
-// runScript runs shell commands with the address and the password that the server has printed.
+// exports returns those lines of the banner.
+func (s server) exports(t *testing.T) string { return s.awaitOutput(t, `((?:  export .*\n)+)`) }
+
 func (s server) runScript(t *testing.T, script string) string {
-	const documentedURL = "https://127.0.0.1:8443"
-	require.Contains(t, script, documentedURL)
-	cmd := s.command(t, "sh", "-euc", strings.ReplaceAll(script, documentedURL, s.awaitOutput(t, `(https://[\d.:]+)/redfish`)))
-	cmd.Env = append(cmd.Env, "PW="+s.awaitOutput(t, `"admin:(.+?)"`))
-	return run(t, cmd)
+	return run(t, s.command(t, "sh", "-euc", s.exports(t)+script))
 }
 
 // awaitOutput waits until the server's output matches and returns the pattern's first group.

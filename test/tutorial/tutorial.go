@@ -30,8 +30,14 @@ func Read(t *testing.T, path string) []Step {
 	t.Helper()
 	page, err := os.ReadFile(path)
 	require.NoError(t, err)
+	return Parse(t, path, string(page))
+}
+
+// Parse returns the steps in a part of the page at path.
+func Parse(t *testing.T, path, part string) []Step {
+	t.Helper()
 	var steps []Step
-	for _, block := range fencedBlock.FindAllStringSubmatch(string(page), -1) {
+	for _, block := range fencedBlock.FindAllStringSubmatch(part, -1) {
 		if block[1] == "sh" {
 			steps = append(steps, Step{Script: block[2]})
 			continue

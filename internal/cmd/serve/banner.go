@@ -3,10 +3,12 @@ package serve
 import (
 	"context"
 	"fmt"
+	"os"
 	"regexp"
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -23,23 +25,44 @@ func (s *server) printBanner(ctx context.Context, e *endpoint, h *hostingCluster
 	}
 	url := scheme + "://" + e.address()
 	var b strings.Builder
-	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\nWeb UI: %s\n\n", url, url+ui.Path)
+	fmt.Fprintf(&b, "\nSimulated KubeVirt, served as Redfish at %s/redfish/v1/\nWeb UI: %s\nSample ISO: %s\n\n", url, url+ui.Path, h.sampleISO)
 	if s.source != nil {
 		b.WriteString("Users and chassis are configured in " + s.source.Path + ".\n")
 	} else {
 		writeSystems(&b, url, names)
 		password, user := s.bannerLogin()
 		fmt.Fprintf(&b, "\n  user      admin\n  password  %s\n", password)
+		s.writeCommands(&b, url, h.sampleISO)
 		if len(names) > 0 {
-			fmt.Fprintf(&b, "\nTry:\n\n  curl -s%s -u %s %s/redfish/v1/Systems/%s\n", insecure, user, url, names[0])
-			fmt.Fprintf(&b, "  curl -s%s -u %s -H 'Content-Type: application/json' -d '{\"ResetType\": \"On\"}' -w '%%{http_code}\\n' \\\n    %s/redfish/v1/Systems/%s/Actions/ComputerSystem.Reset\n",
-				insecure, user, url, names[len(names)-1])
+			fmt.Fprintf(&b, "  curl -s%s -u %s %s/redfish/v1/Systems/%s\n", insecure, user, url, names[0])
 		}
+		fmt.Fprintf(&b, "  %s ui\n", program())
 	}
 	if s.options.KubeconfigOut != "" {
 		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(s.options.KubeconfigOut))
 	}
 	_, _ = fmt.Fprintln(s.Out, b.String())
+}
+
+// program returns the name by which the user has started this process.
+func program() string { return shellQuote(os.Args[0]) }
+
+// writeCommands uses no kubeconfig, so that the commands cannot reach a real cluster.
+func (s *server) writeCommands(b *strings.Builder, url, iso string) {
+	fmt.Fprintf(b, "\nIn a second terminal, in this directory:\n\n  export %s=%s %s=true\n", cmdutil.URLVariable, shellQuote(url), cmdutil.InsecureVariable)
+	fmt.Fprintf(b, "  export %s=admin", cmdutil.UsernameVariable)
+	if password, _ := s.bannerLogin(); s.canExportPassword() { // otherwise the commands prompt for it
+		fmt.Fprintf(b, ` %s="%s"`, cmdutil.PasswordVariable, password)
+	}
+	fmt.Fprintf(b, "\n  export SAMPLE_ISO=%s\n\n  %s list\n", iso, program())
+	if s.options.Fleet == "" {
+		fmt.Fprintf(b, "  %s boot vm/blank -n demo --iso \"$SAMPLE_ISO\"\n", program())
+		fmt.Fprintf(b, "  %s power status prod -n demo\n", program())
+	}
+}
+
+func (s *server) canExportPassword() bool {
+	return s.options.AdminPasswordFile == "" || s.password.verbatim
 }
 
 // bannerLogin returns the password to show and the argument of curl -u. A password from a file is never shown.
@@ -54,7 +77,7 @@ func (s *server) bannerLogin() (password, user string) {
 	return password, `"admin:` + password + `"`
 }
 
-var plainWord = regexp.MustCompile(`^[\w./-]+$`)
+var plainWord = regexp.MustCompile(`^[\w./:-]+$`)
 
 // shellQuote returns text as one word of a POSIX shell.
 func shellQuote(text string) string {
