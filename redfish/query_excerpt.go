@@ -6,8 +6,8 @@ import (
 	"fmt"
 )
 
-// maxExcerptSize is in bytes. With one excerpt for each member of the largest expansion, they take about 15 MiB.
-const maxExcerptSize = 512
+// maxExcerptSize is in bytes. With one excerpt for each member of the largest expansion, they take about 20 MiB.
+const maxExcerptSize = 768
 
 // excerpt is what a $select leaves of a resource. A large collection does not fit into the cache of whole responses, so
 // without excerpts a list of all systems would render each of them every time.

@@ -209,6 +209,8 @@ type kubeVirtBody struct {
 	Phase           *string                 `json:"Phase"`
 	GuestAgent      bool                    `json:"GuestAgentConnected"`
 	GuestOS         *string                 `json:"GuestOS"`
+	MACAddresses    []string                `json:"MACAddresses,omitempty"`
+	IPAddresses     []string                `json:"IPAddresses,omitempty"`
 	RestartRequired bool                    `json:"RestartRequired"`
 	RebootRepeats   bool                    `json:"RebootRepeatsInstaller,omitempty"`
 	LosesEntries    bool                    `json:"LosesBootEntries,omitempty"`
@@ -235,6 +237,7 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 	for i, c := range k.Conditions {
 		conditions[i] = platformConditionBody{Type: c.Type, Status: c.Status, Reason: optional(c.Reason), Message: optional(c.Message)}
 	}
+	macs, ips := systemAddresses(m)
 	return kubeVirtBody{
 		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, UID: optional(k.UID), RunStrategy: optional(k.RunStrategy),
 		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
@@ -242,7 +245,26 @@ func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
 		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
 		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
 		Member: newMemberBody(k.Member), LosesEntries: k.LosesBootEntries, Report: k.Report,
+		MACAddresses: macs, IPAddresses: ips,
 	}
+}
+
+// systemAddresses repeats those of the EthernetInterfaces, which $expand cannot reach from the list of systems.
+func systemAddresses(m *System) (macs, ips []string) {
+	for i := range m.Interfaces {
+		nic := &m.Interfaces[i]
+		if nic.MAC != "" {
+			macs = append(macs, nic.MAC)
+		}
+		v4, v6 := addressBodies(nic.Addresses)
+		for _, ip := range v4 {
+			ips = append(ips, ip.Address)
+		}
+		for _, ip := range v6 {
+			ips = append(ips, ip.Address)
+		}
+	}
+	return macs, ips
 }
 
 // consoleProperties are the standard console properties of a ComputerSystem.

@@ -36,6 +36,8 @@
         <Property Name="Phase" Type="Edm.String"/>
         <Property Name="GuestAgentConnected" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="GuestOS" Type="Edm.String"/>
+        <Property Name="MACAddresses" Type="Collection(Edm.String)" Nullable="false"/>
+        <Property Name="IPAddresses" Type="Collection(Edm.String)" Nullable="false"/>
         <Property Name="RestartRequired" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="RebootRepeatsInstaller" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="LosesBootEntries" Type="Edm.Boolean" Nullable="false"/>
