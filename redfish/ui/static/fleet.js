@@ -1,6 +1,7 @@
 // The systems that the user sees, kept current for the list.
 import { request } from './api.js';
 import { refresher } from './live.js';
+import { sortRows } from './order.js';
 import { groupOf, isBoot, isRunning, readEach, readTasks, root, stableId, systemOfTask, systemUri } from './redfish.js';
 import { powerText } from './widgets.js';
 
@@ -12,7 +13,9 @@ import { powerText } from './widgets.js';
  * @property {string} text What a search looks at.
  */
 
-const placement = ['Namespace', 'Name', 'Node', 'ControlPlane'].map((name) => `Oem/KubeVirt/${name}`);
+const placement = ['Namespace', 'Name', 'Node', 'ControlPlane', 'MACAddresses', 'IPAddresses'].map(
+  (name) => `Oem/KubeVirt/${name}`,
+);
 const properties = ['Id', 'PowerState', 'Status/Health', ...placement];
 /** What is read only for the rows shown, with one request each. */
 const detailsQuery = '?$expand=.($levels=2)&$select=VirtualMedia,Oem/KubeVirt/Member';
@@ -27,11 +30,12 @@ const settleMs = 60_000;
 /** No event reports the progress of a task. */
 const taskPollMs = 2000;
 const retryMs = 5000;
-const { compare } = new Intl.Collator('en', { numeric: true });
 
 export class Fleet {
   /** In the order shown; null until loaded. @type {Row[] | null} */
   rows = null;
+  /** See sortRows. */
+  order = '';
   /** Why the last read failed. @type {unknown} */
   error = null;
   /** By system ID, for the rows shown; null if the read failed. @type {Map<string, import('./redfish.js').Medium[] | null>} */
@@ -70,6 +74,12 @@ export class Fleet {
   reload() {
     this.#reloadAt = 0;
     this.#refresh();
+  }
+
+  /** @param {string} order */
+  sortBy(order) {
+    this.order = order;
+    if (this.rows) this.#setRows(this.rows);
   }
 
   /** Names the rows whose media, member state and tasks are needed. @param {Row[]} rows */
@@ -140,9 +150,7 @@ export class Fleet {
 
   /** @param {Row[]} rows */
   #setRows(rows) {
-    this.rows = rows.sort((a, b) =>
-      a.group === b.group ? compare(a.system.Id, b.system.Id) : +!a.group - +!b.group || compare(a.group, b.group),
-    );
+    this.rows = sortRows(rows, this.order);
   }
 
   async #loadBoots() {
@@ -208,6 +216,17 @@ export function search(rows, query) {
   const matches = ({ system, text }, word) =>
     stateWords.includes(word)
       ? `${powerText(system.PowerState)} ${system.Status.Health ?? 'Unknown'}`.toLowerCase().split(' ').includes(word)
-      : text.includes(word);
+      : text.includes(word) || hasAddress(system, word);
   return rows.filter((row) => words.every((word) => matches(row, word)));
+}
+
+/**
+ * Reports whether an address contains the word. The word needs a separator, so that "db" does not find MAC addresses.
+ * @param {Summary} system @param {string} word In lower case.
+ */
+function hasAddress({ Oem: { KubeVirt } }, word) {
+  const part = /^([\da-f]{2}-){2}/.test(word) ? word.replaceAll('-', ':') : word; // as Windows writes a MAC address
+  if (!/[.:]/.test(part)) return false;
+  const { IPAddresses = [], MACAddresses = [] } = KubeVirt;
+  return [...IPAddresses, ...MACAddresses].some((address) => address.toLowerCase().includes(part));
 }

@@ -2,6 +2,7 @@
 import { el, render } from './dom.js';
 import { Fleet, search } from './fleet.js';
 import { phaseState, quorumState } from './member.js';
+import { isOrder, nextOrder } from './order.js';
 import { isRunning, stableId } from './redfish.js';
 import { Selection, selectBox } from './selection.js';
 import * as ui from './widgets.js';
@@ -9,9 +10,9 @@ import * as ui from './widgets.js';
 /** @typedef {import('./fleet.js').Row} Row */
 
 const pageSize = 50;
-const columns = ['Power', 'Health', 'Phase', 'Node', 'Media'];
+const columns = ['System', 'Power', 'Health', 'Phase', 'Node', 'Addresses', 'Media'];
 
-/** The fragment of the list as it was last shown, with its search and page. */
+/** The fragment of the list as it was last shown, with its search, order and page. */
 export let listRoute = '#/';
 
 /** @param {HTMLElement} main @param {import('./live.js').EventStream} stream @param {AbortSignal} signal */
@@ -23,12 +24,13 @@ export function showList(main, stream, signal) {
   const alert = el('div', { role: 'alert' });
   const content = el('div', { class: 'stack', tabindex: -1 });
   const fleet = new Fleet(stream, update, signal);
+  fleet.sortBy(parameters.getAll('sort').find(isOrder) ?? '');
   const selection = new Selection(content, signal);
 
   /** @param {number} to */
   function go(to) {
     page = to;
-    saveRoute(input.value, page);
+    saveRoute(input.value, fleet.order, page);
     update();
     scrollTo(0, 0);
   }
@@ -46,7 +48,12 @@ export function showList(main, stream, signal) {
     render(count, found.length < rows.length && `${found.length.toLocaleString()} of `, ui.systemCount(rows.length));
     render(alert, Boolean(error) && ui.staleNotice(error));
     if (found.length === 0) render(content, emptyState(rows.length, input.value));
-    else render(content, systemTable(shown, found, fleet), pages > 1 && pager(page, pages, (step) => go(page + step)));
+    else
+      render(
+        content,
+        systemTable(shown, found, fleet, () => go(1)),
+        pages > 1 && pager(page, pages, (step) => go(page + step)),
+      );
     selection.update(shown.map((row) => row.system));
   }
 
@@ -55,13 +62,13 @@ export function showList(main, stream, signal) {
   const title = el('div', { class: 'toolbar wide' }, el('h1', {}, 'Systems'), count);
   const heading = el('div', { class: 'toolbar spread' }, title, input);
   main.replaceChildren(el('div', { class: 'stack' }, heading, alert, content, selection.root));
-  saveRoute(input.value, page);
+  saveRoute(input.value, fleet.order, page);
   update();
 }
 
 /** Returns the search field, which the key "/" focuses. @param {string} value @param {AbortSignal} signal */
 function searchInput(value, signal) {
-  const placeholder = 'Search name, control plane, node or state';
+  const placeholder = 'Search name, control plane, node, address or state';
   const input = el('input', { type: 'search', class: 'search', 'aria-label': 'Search systems', placeholder, value });
   /** @param {KeyboardEvent} event */
   function focusOnSlash(event) {
@@ -74,10 +81,11 @@ function searchInput(value, signal) {
   return input;
 }
 
-/** @param {string} query @param {number} page */
-function saveRoute(query, page) {
+/** @param {string} query @param {string} order @param {number} page */
+function saveRoute(query, order, page) {
   const parameters = new URLSearchParams();
   if (query) parameters.set('q', query);
+  if (order) parameters.set('sort', order);
   if (page > 1) parameters.set('page', String(page));
   listRoute = parameters.size > 0 ? `#/?${parameters}` : '#/';
   history.replaceState(null, '', listRoute);
@@ -93,21 +101,43 @@ function emptyState(total, query) {
     : ui.placeholder('No matching systems', ui.muted(`Nothing matches “${query}”.`));
 }
 
+/** @param {Row[]} shown @param {Row[]} found @param {Fleet} fleet @param {() => void} onSort */
+function systemTable(shown, found, fleet, onSort) {
+  const hasMembers = Boolean(fleet.rows?.some((row) => row.group));
+  const cells = columns.filter((name) => hasMembers || name !== 'Phase').map((name) => columnHead(name, fleet, onSort));
+  cells[0].prepend(selectBox('Select all on this page', shown));
+  const rows = () => shown.map((row) => systemRow(row, fleet, hasMembers));
+  const bodies = hasMembers && !fleet.order ? groupedBodies(shown, found, fleet) : el('tbody', {}, rows());
+  const table = el(
+    'table',
+    { class: 'systems', 'aria-label': 'Systems' },
+    el('thead', {}, el('tr', {}, cells)),
+    bodies,
+  );
+  return el('div', { class: 'card flush', 'data-key': 'table' }, table);
+}
+
+/** @param {string} name @param {Fleet} fleet @param {() => void} onSort */
+function columnHead(name, fleet, onSort) {
+  function onclick() {
+    fleet.sortBy(nextOrder(fleet.order, name));
+    onSort();
+  }
+  const direction = { [name]: 'ascending', [`-${name}`]: 'descending' }[fleet.order];
+  const content = isOrder(name) ? el('button', { type: 'button', onclick }, name) : name;
+  return el('th', { scope: 'col', 'data-key': name, 'aria-sort': direction }, content);
+}
+
 /** @param {Row[]} shown @param {Row[]} found @param {Fleet} fleet */
-function systemTable(shown, found, fleet) {
+function groupedBodies(shown, found, fleet) {
   /** @type {Map<string, number>} */
   const sizes = new Map();
   for (const { group } of found) sizes.set(group, (sizes.get(group) ?? 0) + 1);
-  const isGrouped = fleet.rows?.[0].group !== ''; // systems without a control plane come last
-  const bodies = [...new Set(shown.map((row) => row.group))].map((group) => {
+  return [...new Set(shown.map((row) => row.group))].map((group) => {
     const rows = shown.filter((row) => row.group === group);
-    const cells = rows.map((row) => systemRow(row, fleet, isGrouped));
-    return el('tbody', { 'data-key': group }, isGrouped && groupRow(rows, sizes.get(group) ?? 0, fleet), cells);
+    const cells = rows.map((row) => systemRow(row, fleet, true));
+    return el('tbody', { 'data-key': group }, groupRow(rows, sizes.get(group) ?? 0, fleet), cells);
   });
-  const names = columns.filter((name) => isGrouped || name !== 'Phase');
-  const head = ui.tableHead([[selectBox('Select all on this page', shown), 'System'], ...names]);
-  const table = el('table', { class: 'systems', 'aria-label': 'Systems' }, head, bodies);
-  return el('div', { class: 'card flush', 'data-key': 'table' }, table);
 }
 
 /** @param {Row[]} rows Those of one group that are shown. @param {number} size @param {Fleet} fleet */
@@ -131,7 +161,7 @@ function groupRow(rows, size, fleet) {
     el('div', { class: 'toolbar wide' }, title, members.length > 0 && quorumState(members[0])),
     ...maintenance,
   ];
-  return el('tr', {}, el('th', { scope: 'rowgroup', colspan: 1 + columns.length }, content));
+  return el('tr', {}, el('th', { scope: 'rowgroup', colspan: columns.length }, content));
 }
 
 /** @param {Row} row @param {Fleet} fleet @param {boolean} withPhase */
@@ -156,8 +186,17 @@ function systemRow(row, fleet, withPhase) {
     cell(ui.healthState(system.Status.Health)),
     withPhase && el('td', { class: 'phase' }, ui.orDash(group && (member ? phaseState(member) : unread(member)))),
     cell(system.Oem.KubeVirt.Node),
+    cell(addressLines(system.Oem.KubeVirt)),
     cell(boot ? el('div', {}, media && el('div', {}, media), boot) : media),
   );
+}
+
+/** Shows the first address of each kind, and counts the others. @param {import('./redfish.js').Placement} vm */
+function addressLines({ IPAddresses = [], MACAddresses = [] }) {
+  const lines = [IPAddresses, MACAddresses]
+    .filter((all) => all.length > 0)
+    .map((all) => el('code', { title: all.join(', ') }, all[0], all.length > 1 && ` +${all.length - 1}`));
+  return lines.length > 0 && el('div', { class: 'addresses' }, lines);
 }
 
 /** Neither the system nor its media show a boot that is importing or has failed. @param {import('./redfish.js').Task} [task] */

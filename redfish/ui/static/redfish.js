@@ -6,7 +6,10 @@ import { currentSession, hasStatus, request } from './api.js';
 /** @typedef {{Health?: Health | null, State?: string, Conditions?: {Message: string, Severity: Health}[]}} Status */
 /** @typedef {{Message: string, MessageId: string, MessageArgs: string[], MessageSeverity: Health}} Message */
 /** @typedef {{Type: string, Status: string, Reason: string | null, Message: string | null}} Condition */
-/** @typedef {{Namespace: string, Name: string, Node: string | null, ControlPlane: string | null}} Placement */
+/**
+ * @typedef {{Namespace: string, Name: string, Node: string | null, ControlPlane: string | null,
+ *   MACAddresses?: string[], IPAddresses?: string[]}} Placement
+ */
 /** @typedef {{Id: string, PowerState: PowerState | null, Status: Status, Oem: {KubeVirt: Placement}}} Summary */
 /**
  * @typedef {{Phase: string, Healthy: boolean, Members: number, HealthyMembers: number,
@@ -27,7 +30,7 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
  *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
- *     Risks?: Risk[], BootsAfterImage?: string, ImageBoot?: {State: string}}}
+ *     Risks?: Risk[], BootsAfterImage?: string, ImageBoot?: {State: string}, ScreenshotURI?: string}}
  * }} System
  */
 /**
@@ -38,8 +41,17 @@ import { currentSession, hasStatus, request } from './api.js';
  * @typedef {{'@odata.id': string, Id: string, Name: string, TaskState: string, TaskStatus: Health, StartTime?: string,
  *   PercentComplete: number | null, Messages: Message[], TaskMonitor: string}} Task
  */
+/**
+ * @typedef {{SecureBootEnable: boolean, SecureBootCurrentBoot: string,
+ *   'SecureBootEnable@Message.ExtendedInfo'?: Message[]}} SecureBoot
+ */
+/**
+ * @typedef {{'@odata.id': string, '@Redfish.WriteableProperties': string[], UserName: string, RoleId: string,
+ *   Enabled: boolean, Locked: boolean, PasswordChangeRequired: boolean, Oem: {KubeVirt: {Chassis: string[]}}}} Account
+ */
 
 export const root = '/redfish/v1';
+export const accountsUri = `${root}/AccountService/Accounts`;
 
 /** Returns NAMESPACE.NAME. Unlike a legacy ID, it never comes to mean another VM. @param {Summary} system */
 export function stableId({ Oem: { KubeVirt } }) {
@@ -143,4 +155,21 @@ export async function readTasks(isWanted) {
 /** Returns a stable ID, or "" for another URI. A task's ID is NAMESPACE.NAME.SUFFIX. @param {string} uri */
 export function systemOfTask(uri) {
   return uri.match(/\/Tasks\/(.+)\.[^.]+$/)?.[1] ?? '';
+}
+
+/** @param {string} user */
+export function accountUri(user) {
+  return `${accountsUri}/${encodeURIComponent(user)}`;
+}
+
+/** Resolves to undefined for the credentials of a VM, which have no account. @returns {Promise<Account | undefined>} */
+export async function readOwnAccount() {
+  const isAbsent = (/** @type {unknown} */ error) => hasStatus(error, 403) || hasStatus(error, 404);
+  const uri = accountUri(currentSession()?.user ?? '');
+  return request('GET', uri).catch((error) => (isAbsent(error) ? undefined : Promise.reject(error)));
+}
+
+/** An account from the server's configuration is not. @param {Account} account */
+export function isEditable(account) {
+  return account['@Redfish.WriteableProperties'].includes('Password');
 }
