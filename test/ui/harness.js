@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after } from 'node:test';
 import { launchBrowser, logIn, newContext, timeoutMs } from './browser.js';
+import { accountMenu } from './page.js';
 import { runServer } from './server.js';
 
 export { logIn } from './browser.js';
@@ -43,7 +44,7 @@ export async function openPage(t, server, { user, route = '', prepare } = {}) {
   await page.goto(`${server.url}/ui/${route}`);
   if (user) {
     await logIn(page, user);
-    await page.getByRole('button', { name: 'Log out' }).waitFor();
+    await accountMenu(page).waitFor();
   }
   return page;
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { logIn, openPage, password, startServer } from './harness.js';
-import { alert, button, heading, unavailable } from './page.js';
+import { eventually, logIn, openPage, password, startServer } from './harness.js';
+import { accountMenu, alert, button, heading, pressInAccountMenu, unavailable } from './page.js';
 
 const server = await startServer();
 const sessions = '/redfish/v1/SessionService/Sessions';
@@ -19,7 +19,7 @@ test('a session survives a reload, and logging out deletes it', async (t) => {
   assert.equal((await sessionsOf('viewer')).length, 1);
   assert.deepEqual(await page.evaluate(() => [localStorage.length, document.cookie]), [0, '']);
 
-  await button(page, 'Log out').click();
+  await pressInAccountMenu(page, 'Log out');
   await heading(page, 'Log in').waitFor();
   assert.deepEqual(await sessionsOf('viewer'), []);
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
@@ -71,31 +71,40 @@ test('an account that must change its password does so before anything else', as
   await change('short', 'short');
   await alert(page, /password.*8|8.*password/i).waitFor();
   await change('battery staple', 'battery staple');
-  await page.getByText('3 systems').first().waitFor();
+  await page
+    .getByText(/^\d+ systems$/)
+    .first()
+    .waitFor();
   assert.equal((await server.redfish('GET', '/redfish/v1/AccountService/Accounts/new')).PasswordChangeRequired, false);
 });
 
-test('users change their own password and stay logged in, unless it is in the configuration', async (t) => {
+test('users change their own password and stay logged in on every tab, unless it is in the configuration', async (t) => {
   await server.redfish('POST', '/redfish/v1/AccountService/Accounts', {
     UserName: 'own',
     Password: password,
     RoleId: 'ReadOnly',
   });
   const page = await openPage(t, server, { user: 'own', route: '#/systems/cp1.node-1' });
-  await button(page, 'Change password').click();
+  const second = await page.context().newPage();
+  await second.goto(page.url());
+  await accountMenu(second).waitFor();
+  await pressInAccountMenu(page, 'Change password');
   await page.getByLabel('New password', { exact: true }).fill('battery staple');
   await page.getByLabel('Repeat the new password').fill('battery staple');
   await button(page, 'Change password').click();
   await heading(page, 'Password changed').waitFor();
+  const stored = () => sessionStorage.getItem('kubevirt-redfish.session');
+  await eventually(async () => assert.equal(await second.evaluate(stored), await page.evaluate(stored)));
   await button(page, 'Back').click();
   await heading(page, 'cp1.node-1').waitFor();
-  await button(page, 'Log out').click();
+  await pressInAccountMenu(page, 'Log out');
   await logIn(page, 'own');
   await alert(page, 'wrong').waitFor();
 
   await logIn(page, 'admin');
-  await button(page, 'Change password').click();
-  await page.getByText('defined in the server’s configuration').waitFor();
+  await accountMenu(second).click();
+  await second.getByText('set in the server’s configuration').waitFor();
+  assert.equal(await button(second, 'Change password').count(), 0);
 });
 
 test('the theme follows the system until the other one is chosen', async (t) => {

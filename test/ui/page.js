@@ -23,12 +23,33 @@ export const row = (page, id) => page.getByRole('row').filter({ has: link(page, 
 /** The system page's power state, if it is the given one. @param {Page} page @param {string} state */
 export const power = (page, state) => page.getByRole('status', { name: 'State' }).getByText(state, { exact: true });
 
+/** Includes those in the menu. @param {Page} page */
+export const powerActions = (page) =>
+  page.getByRole('group', { name: 'Power' }).locator('button:not([popovertarget])').allTextContents();
+
+/** The notices above the tabs of a system. @param {Page} page */
+export const notices = (page) => page.locator('.activity .notice');
+
 /** @param {Page} page */
-export const powerActions = (page) => page.getByRole('group', { name: 'Power' }).getByRole('button').allTextContents();
+export const accountMenu = (page) => page.getByRole('button', { name: /^Account of / });
+
+/** @param {Page} page @param {string} name */
+export async function pressInAccountMenu(page, name) {
+  await accountMenu(page).click();
+  await button(page, name).click();
+}
+
+/** Presses a button, after opening the power menu if it is in there. @param {Page} page @param {string} name */
+export async function press(page, name) {
+  const inMenu = page.locator('#power-menu').getByText(name, { exact: true });
+  await button(page, name).or(inMenu).waitFor({ state: 'attached' });
+  if (await inMenu.count()) await button(page, 'Power actions').click();
+  await button(page, name).click();
+}
 
 /** Presses a button, and then the dialog's. @param {Page} page @param {string} name */
 export async function confirm(page, name, confirmation = name) {
-  await button(page, name).click();
+  await press(page, name);
   await button(page.getByRole('dialog'), confirmation).click();
 }
 

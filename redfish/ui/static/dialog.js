@@ -1,5 +1,6 @@
 // Modal dialogs.
 import { el } from './dom.js';
+import { errorText, form, notice } from './widgets.js';
 
 /** @typedef {import('./dom.js').Child} Child */
 /**
@@ -8,6 +9,7 @@ import { el } from './dom.js';
  * @property {string} action The label of the button that confirms.
  * @property {boolean} [danger]
  * @property {AbortSignal} signal
+ * @property {() => Promise<unknown>} [submit] Runs on confirmation. If it fails, the dialog stays open and says why.
  */
 
 /**
@@ -17,18 +19,26 @@ import { el } from './dom.js';
  * @param {...(Child | Child[])} content
  * @returns {Promise<boolean>}
  */
-export async function confirm({ title, action, danger, signal }, ...content) {
+export async function confirm({ title, action, danger, signal, submit }, ...content) {
   if (signal.aborted || document.querySelector('dialog[open]')) return false; // a double click must not ask twice
   const dialog = el('dialog', { 'aria-label': title });
   const cancel = el('button', { type: 'button', autofocus: true, onclick: () => dialog.close() }, 'Cancel');
   const accept = el('button', { class: danger ? 'primary danger' : 'primary' }, action);
   const buttons = el('div', { class: 'toolbar end' }, cancel, accept);
-  /** @param {SubmitEvent} event */
-  function onsubmit(event) {
-    event.preventDefault();
-    dialog.close('yes');
+  const alert = el('div', { role: 'alert' });
+  async function onsubmit() {
+    alert.replaceChildren();
+    cancel.disabled = true; // a request cannot be taken back
+    try {
+      await submit?.();
+      dialog.close('yes');
+    } catch (error) {
+      alert.append(notice('Critical', errorText(error)));
+    }
+    cancel.disabled = false;
   }
-  dialog.append(el('form', { class: 'stack', onsubmit }, el('h2', {}, title), ...content, buttons));
+  dialog.addEventListener('cancel', (event) => cancel.disabled && event.preventDefault());
+  dialog.append(form(onsubmit, el('h2', {}, title), ...content.flat(), alert, buttons));
   signal.addEventListener('abort', () => dialog.close());
   document.body.append(dialog);
   dialog.showModal();

@@ -1,7 +1,8 @@
 // The login page, and the page on which users change their own password.
-import { hasStatus, request, send, sessionToken, storeSession } from './api.js';
+import { hasStatus, send, storeSession } from './api.js';
 import { el, render } from './dom.js';
-import { messagesOf, root } from './redfish.js';
+import { accountUri, isEditable, messagesOf, readOwnAccount, root } from './redfish.js';
+import { shareSession } from './tabs.js';
 import { errorText, field, form, muted, notice } from './widgets.js';
 
 /** @typedef {import('./api.js').Session} Session */
@@ -67,37 +68,37 @@ function showRequiredChange(main, session, account, onLogin) {
 }
 
 /**
- * Lets a user who is logged in change the password, or says why that is not possible.
+ * Lets a user who is logged in change the password.
  * @param {HTMLElement} main @param {Session} session @param {() => void} back
  */
-export async function showOwnPassword(main, session, back) {
-  const account = `${root}/AccountService/Accounts/${encodeURIComponent(session.user)}`;
-  const obstacle = await whyUnchangeable(account);
-  if (!sessionToken()) return; // the login page is shown already
-  /** @param {string} title @param {string} text */
-  const conclude = (title, text) =>
+export function showOwnPassword(main, session, back) {
+  const intro = `This ends all other sessions of “${session.user}”. Programs that use the account need the new password too.`;
+  function onChange() {
+    shareSession();
+    const content = [el('p', {}, 'You are logged in with your new password.'), el('button', {}, 'Back')];
     show(
       main,
-      title,
-      form(async () => back(), el('p', {}, text), el('button', {}, 'Back')),
+      'Password changed',
+      form(async () => back(), ...content),
     );
-  if (obstacle) return conclude('Change your password', obstacle);
-  const intro = `This ends all other sessions of “${session.user}”. Programs that use the account need the new password too.`;
-  const onChange = () => conclude('Password changed', 'You are logged in with your new password.');
-  showPasswordChange(main, session, { account, intro, cancel: back, onLogin: back, onChange });
+  }
+  showPasswordChange(main, session, {
+    account: accountUri(session.user),
+    intro,
+    cancel: back,
+    onLogin: back,
+    onChange,
+  });
 }
 
-/** Resolves to "" if the password can be changed. @param {string} account Its URI. */
-async function whyUnchangeable(account) {
+/** Resolves to "" unless the user's password is known to be set elsewhere. */
+export async function whyUnchangeable() {
   try {
-    const writeable = (await request('GET', account))['@Redfish.WriteableProperties'];
-    return writeable.includes('Password')
-      ? ''
-      : 'This account is defined in the server’s configuration. An administrator can change its password there.';
-  } catch (error) {
-    return hasStatus(error, 404)
-      ? 'These credentials belong to a VM. Change them in its Kubernetes Secret.'
-      : errorText(error);
+    const account = await readOwnAccount();
+    if (!account) return 'Your password is set in the VM’s Secret.';
+    return isEditable(account) ? '' : 'Your password is set in the server’s configuration.';
+  } catch {
+    return ''; // the server decides in any case
   }
 }
 

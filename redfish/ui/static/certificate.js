@@ -1,0 +1,92 @@
+// The Certificate page. The private key never leaves the server, so a new certificate starts with a signing request.
+import { request } from './api.js';
+import { el } from './dom.js';
+import { root } from './redfish.js';
+import { actionButton, listOf, needsAdministrator, settingsPage } from './settings.js';
+import * as ui from './widgets.js';
+
+/** @typedef {import('./settings.js').Ask} Ask */
+
+const actions = `${root}/CertificateService/Actions/CertificateService`;
+
+export const showCertificate = settingsPage('Certificate', async ({ ask, isAdministrator }) => {
+  const [service, managers] = await Promise.all([
+    request('GET', `${root}/`),
+    request('GET', `${root}/Managers?$top=1`),
+  ]);
+  if (!service.CertificateService) return [ui.muted('TLS is off in this server, so it has no certificate.')];
+  const [manager] = managers.Members; // all share one certificate
+  if (!manager)
+    return [ui.muted('Redfish has the certificate below a system’s manager, and your account sees no system.')];
+  const collection = `${manager['@odata.id']}/NetworkProtocol/HTTPS/Certificates`;
+  const certificate = await request('GET', `${collection}?only`);
+  const names = certificate.Subject.AlternativeNames ?? [];
+  const buttons = [
+    actionButton('Create signing request', [collection, names], () => createRequest(collection, names, ask)),
+    actionButton('Install certificate', collection, () => install(certificate['@odata.id'], ask)),
+  ];
+  const steps = [
+    ui.muted('Create a signing request, have your CA sign it, and install the result.'),
+    el('div', { class: 'toolbar' }, buttons),
+  ];
+  return [
+    certificateCard(certificate),
+    ui.card('Replace the certificate', isAdministrator ? steps : needsAdministrator('replace it')),
+  ];
+});
+
+/** @param {Record<string, any>} certificate */
+function certificateCard({ Subject, Issuer, ValidNotBefore, ValidNotAfter, Fingerprint, CertificateString }) {
+  const values = {
+    Subject: Subject.DisplayString,
+    Names: Subject.AlternativeNames?.join(', '),
+    Issuer: Issuer.DisplayString,
+    'Valid from': ui.time(ValidNotBefore),
+    'Valid until': ui.time(ValidNotAfter),
+    'SHA-256': el('code', {}, Fingerprint),
+  };
+  return ui.card('HTTPS certificate', ui.facts(values), download('bmc.crt', CertificateString));
+}
+
+/** @param {string} file @param {string} pem */
+function download(file, pem) {
+  const href = `data:application/x-pem-file,${encodeURIComponent(pem)}`;
+  return el('p', {}, el('a', { href, download: file }, `Download ${file}`));
+}
+
+/** @param {string} collection @param {string[]} current The names of the present certificate. @param {Ask} ask */
+function createRequest(collection, current, ask) {
+  const name = el('input', { required: true, autofocus: true, value: location.hostname });
+  const others = el('input', { value: current.join(', ') });
+  const fields = [ui.field('Common name', name), ui.field('Other names (separated by commas)', others)];
+  return ask({ title: 'Create a signing request', action: 'Create' }, fields, async () => {
+    const { CSRString } = await request('POST', `${actions}.GenerateCSR`, {
+      CertificateCollection: { '@odata.id': collection },
+      CommonName: name.value,
+      AlternativeNames: listOf(others),
+    });
+    return el(
+      'div',
+      {},
+      'The request is ready. Have your CA sign it with its extensions.',
+      download('bmc.csr', CSRString),
+    );
+  });
+}
+
+/** @param {string} uri @param {Ask} ask */
+function install(uri, ask) {
+  const pem = el('textarea', { required: true, autofocus: true, rows: 8, spellcheck: 'false' });
+  const content = [
+    ui.field('Certificate and intermediates (PEM)', pem),
+    el('p', {}, 'New connections use it at once. Clients that do not trust its CA can then no longer connect.'),
+  ];
+  return ask({ title: 'Install a certificate', action: 'Install', danger: true }, content, async () => {
+    await request('POST', `${actions}.ReplaceCertificate`, {
+      CertificateUri: { '@odata.id': uri },
+      CertificateType: 'PEMchain',
+      CertificateString: pem.value,
+    });
+    return 'Installed the certificate. If this page stops updating, reload it.';
+  });
+}
