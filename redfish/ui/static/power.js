@@ -1,5 +1,6 @@
 // The power actions.
 import { el } from './dom.js';
+import { menu } from './menu.js';
 import { stableId, systemUri } from './redfish.js';
 
 /** Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state. */
@@ -37,6 +38,9 @@ export const resets = [
   },
 ];
 
+/** The first of these that is offered gets a button of its own. */
+const usualTypes = ['On', 'Resume', 'GracefulShutdown'];
+
 /** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
 export function resetAction({ type, label, kind, effect }) {
   return {
@@ -61,11 +65,16 @@ export function resetAction({ type, label, kind, effect }) {
 export function powerButtons({ system, canOperate }, machine, signal) {
   const allowed = system.Actions['#ComputerSystem.Reset']['ResetType@Redfish.AllowableValues'];
   const offered = resets.filter(({ type, states }) => allowed.includes(type) && states.includes(system.PowerState));
-  const buttons = offered.map((reset) => {
+  const usual = offered.find(({ type }) => usualTypes.includes(type));
+  /** @param {(typeof resets)[number]} reset */
+  function button(reset) {
     const { type, label } = reset;
     const onclick = () => machine.act(resetAction(reset), signal);
-    const style = type.startsWith('Force') ? 'danger' : type === 'On' && 'primary';
+    const style = type.startsWith('Force') ? 'danger' : reset === usual && 'primary';
     return el('button', { type: 'button', class: style, 'data-key': type, disabled: !canOperate, onclick }, label);
-  });
+  }
+  const others = offered.filter((reset) => reset !== usual).map(button);
+  const opener = { id: 'power-menu', text: 'Power', label: 'Power actions', disabled: !canOperate };
+  const buttons = [usual && button(usual), others.length > 0 && menu(opener, ...others)];
   return el('div', { class: 'toolbar', role: 'group', 'aria-label': 'Power' }, buttons);
 }
