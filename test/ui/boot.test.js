@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { assertAccessible } from './accessibility.js';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
-import { alert, button, card, confirm, consent, focused, link, power, powerActions } from './page.js';
+import { alert, button, card, confirm, consent, focused, link, notices, power, powerActions } from './page.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -40,7 +41,9 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await link(page, 'Boot').click();
     assert.deepEqual(await powerActions(page), ['Power on']);
     await bootFrom(page, `${images.url}/slow.iso`);
-    await alert(page, 'accepted').waitFor();
+    await page.getByText('Boot from ISO · 50%').waitFor();
+    assert.equal(await notices(page).count(), 1);
+    await assertAccessible(page);
     await page.reload();
     await page.getByText('Boot from ISO · 50%').waitFor();
     assert.equal(await page.getByRole('progressbar').getAttribute('value'), '50');
@@ -122,8 +125,11 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     const { PowerState, Boot } = await server.redfish('GET', uri('cp1.failure'));
     assert.deepEqual([PowerState, Boot.BootSourceOverrideEnabled], ['Off', 'Disabled']);
 
+    const accepted = page.waitForResponse((response) => response.status() === 202);
     await bootFrom(page, `${images.url}/gone.iso`);
-    await alert(page, /accepted.*Boot from ISO failed.*404/).waitFor();
+    await accepted; // until then, the page shows the previous failure
+    await alert(page, /Boot from ISO failed.*404/).waitFor();
+    assert.equal(await notices(page).count(), 1);
     await link(page, 'Overview').click();
     await card(page, 'Recent tasks')
       .getByText(/\b404\b/)
@@ -134,6 +140,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await page.getByText('Boot from ISO · 50%').waitFor();
     await bootFrom(page, `${images.url}/agent.iso`);
     await bootedFromCd('failure');
+    await alert(page, 'Boot from ISO: completed').waitFor();
   });
 
   test('a wrong port in the URL leaves the guest running, and the boot can be cancelled', async (t) => {
@@ -146,7 +153,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     };
     const before = await state();
     await bootFrom(page, `${images.url}/reset.iso`);
-    await alert(page, 'Boot from ISO: accepted').waitFor();
+    await button(page, 'Cancel boot').waitFor();
     assert.deepEqual(await state(), before);
     await button(page, 'Cancel boot').click();
     await link(page, 'Overview').click();

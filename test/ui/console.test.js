@@ -1,6 +1,7 @@
 // The consoles of both builds, through the service to the simulator's guests.
 import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
+import { assertAccessible } from './accessibility.js';
 import {
   builds,
   expectSerial,
@@ -11,7 +12,7 @@ import {
   serialText,
 } from './console-page.js';
 import { eventually, startServer, virtualMachine } from './harness.js';
-import { button, confirm } from './page.js';
+import { button, confirm, pressInAccountMenu } from './page.js';
 
 /** @typedef {import('./harness.js').Page} Page */
 /** @typedef {import('./harness.js').Server} Server */
@@ -169,10 +170,25 @@ describe('consoles', { concurrency: true }, () => {
 
         await first.reload(); // a session is not asked about its own connection
         await expectStatus(first, /^Connected/);
-        await button(first, 'Log out').click();
+        await pressInAccountMenu(first, 'Log out');
         await first.getByLabel('User name').waitFor();
         await eventually(async () => assert.ok(sockets.at(-1)?.isClosed()));
         assert.equal(await first.locator('.console').count(), 0);
+      });
+
+      test('notices do not push a console out of the window', async (t) => {
+        const json = await server.redfish('GET', '/redfish/v1/Systems/cp1.shared');
+        json.Status.Conditions = Array(6).fill({ Severity: 'Warning', Message: 'A long warning. '.repeat(20) });
+        const prepare = (/** @type {Page} */ page) =>
+          page.route('**/Systems/cp1.shared', (route) => route.fulfill({ json }));
+        const page = await openConsole(t, server, 'cp1.shared/screen', { prepare });
+        await eventually(async () => assert.ok(await screenLines(page)));
+        for (const width of [1280, 390]) {
+          await page.setViewportSize({ width, height: 800 });
+          const box = await page.locator('.console-stage').boundingBox();
+          assert.ok(box && box.height >= 128 && box.y + box.height <= 800, JSON.stringify(box));
+        }
+        if (full) await assertAccessible(page);
       });
 
       test("ReadOnly is refused, and another tenant's consoles are not found", async (t) => {

@@ -54,7 +54,7 @@ test('markup in names and messages stays text', async (t) => {
 
   await page.goto(`${server.url}/ui/#/systems/cp1.vm/${markup}`);
   await assertText(card(page, 'Summary'));
-  await assertText(card(page, 'Conditions'));
+  await assertText(card(page, 'Activity'));
   await link(page, 'Logs').click();
   await assertText(card(page, 'Event log'));
 
@@ -80,7 +80,7 @@ test('a random route makes no element, and no request outside the systems', asyn
   page.on('request', (request) => requested.push(request.url()));
   const random = new Random();
   const pieces = [...'/?&#%-9', 'cp1.vm', '../Bait', '..\\Bait', '%2e%2e%2fBait', 'constructor', markup];
-  const starts = ['#', '#/systems/', '#/systems/cp1.vm/', '#/?q=', '#/?page='];
+  const starts = ['#', '#/systems/', '#/systems/cp1.vm/', '#/?q=', '#/?page=', '#/?sort='];
   const routes = Array.from({ length: 30 }, () => random.pick(starts) + random.text(pieces, 3));
   for (const route of routes) {
     const shown = await page.evaluate(async (hash) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
-import { alert, button, confirm, consent, heading, link, power, row, unavailable } from './page.js';
+import { alert, button, confirm, consent, heading, link, power, press, row, unavailable } from './page.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -67,12 +67,12 @@ describe('control planes', { concurrency: 2 }, () => {
     await confirm(page, 'Boot from ISO', 'Boot');
     assert.ok(await page.getByRole('dialog').isVisible());
     await consent(page, 'Boot');
-    await alert(page, 'Boot from ISO: accepted').waitFor();
+    await button(page, 'Cancel boot').waitFor();
     assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true }]);
 
     await page.goto(`${server.url}/ui/#/systems/cp1.data-1/boot`);
     await heading(page, 'cp1.data-1').waitFor();
-    await button(page, 'Restart').click();
+    await press(page, 'Restart');
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member.*1 about to restart/);
   });
 
@@ -91,7 +91,7 @@ describe('control planes', { concurrency: 2 }, () => {
   test('forcing a second member off warns before and after, and both pages show the lost quorum', async (t) => {
     await stopLastMember('warn');
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.warn-0' });
-    await button(page, 'Force off').click();
+    await press(page, 'Force off');
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member/);
     await consent(page, 'Force off');
     await alert(page, /accepted.*quorum/).waitFor();
@@ -108,7 +108,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await healthy('late', 3);
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.late-0' });
     const dialog = page.getByRole('dialog');
-    await button(page, 'Pause').click();
+    await press(page, 'Pause');
     assert.doesNotMatch(await dialog.innerText(), /quorum/);
     await stopLastMember('late');
     await button(dialog, 'Pause').click();
@@ -128,7 +128,7 @@ describe('control planes', { concurrency: 2 }, () => {
     assert.match(refused.output, /no quorum without these members.*--accept-risk QuorumLoss/);
     await box(page, 'cp1/sum').check();
     await box(page, 'cp1.sum-2').uncheck();
-    await button(page, 'Force off').click();
+    await press(page, 'Force off');
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without these members: it needs 2 of its 3/);
     await consent(page, 'Force off');
     await alert(page, /accepted for 2 of 2 systems.*cp1.sum-1: .*quorum/).waitFor();
@@ -136,7 +136,7 @@ describe('control planes', { concurrency: 2 }, () => {
 
     await box(page, 'cp1/sum').check();
     await page.getByRole('cell', { name: 'Off', exact: true }).nth(3).waitFor(); // power and phase of both
-    await button(page, 'Restart').click();
+    await press(page, 'Restart');
     await page.getByRole('dialog', { name: 'Restart cp1.sum-2?' }).waitFor();
   });
 

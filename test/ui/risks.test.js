@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { remedies } from '../../redfish/ui/static/remedy.js';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
 import { serveImages } from './images.js';
-import { alert, button, confirm } from './page.js';
+import { alert, button, confirm, press } from './page.js';
 
 /** @typedef {import('../../redfish/ui/static/redfish.js').Risk} Risk */
 /**
@@ -160,7 +160,7 @@ async function throughPage({ action, flag }, { t, name, image, risk, assertUncha
   const page = await openPage(t, server, { user: 'operator', route: `#/systems/cp1.${name}-0/boot` });
   const dialog = page.getByRole('dialog');
   await page.getByLabel('Image URL').fill(image);
-  await button(page, actions[action].opens).click();
+  await press(page, actions[action].opens);
   await dialog.getByText(risk.Message).waitFor();
   for (const box of await dialog.locator('input[required]').all()) await box.check();
   if (flag) {
@@ -172,7 +172,7 @@ async function throughPage({ action, flag }, { t, name, image, risk, assertUncha
   }
   await assertUnchanged();
   await button(dialog, actions[action].confirms).click();
-  await alert(page, 'accepted').waitFor();
+  await alert(page, /accepted|completed/).waitFor();
 }
 
 describe('risks', { concurrency: 4 }, () => {

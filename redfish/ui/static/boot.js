@@ -1,7 +1,7 @@
 // The Boot tab: boot from an ISO, the boot override, the firmware, and the virtual media devices.
 import { confirm } from './dialog.js';
 import { el, render } from './dom.js';
-import { firmwareSetting } from './firmware.js';
+import { firmwareSetting, secureBootSetting } from './firmware.js';
 import { isoForm } from './iso.js';
 import { mediaDevice } from './media.js';
 import { consentBoxes, overwriteRisks } from './risk.js';
@@ -28,13 +28,14 @@ export function bootTab(panel, machine, signal) {
   const [iso, override] = [isoForm(machine, signal), overrideForm(machine, signal)];
   const devices = el('div', { class: 'stack', tabindex: -1 });
   const firmware = el('div', { class: 'toolbar spread', tabindex: -1 });
+  const secureBoot = el('div', { class: 'toolbar spread', tabindex: -1 });
   const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', override.form)];
   const fieldset = el(
     'fieldset',
     { class: 'stack' },
     el('div', { class: 'columns' }, forms),
     ui.card('Virtual media', devices),
-    ui.card('Firmware', firmware),
+    ui.card('Firmware', firmware, secureBoot),
   );
   panel.append(fieldset);
   return (snapshot) => {
@@ -43,6 +44,7 @@ export function bootTab(panel, machine, signal) {
     override.update(snapshot);
     const shown = snapshot.media.map((medium) => mediaDevice(medium, machine, signal));
     render(devices, shown);
+    render(secureBoot, secureBootSetting(snapshot, machine, signal));
     render(firmware, firmwareSetting(snapshot.system, machine, signal));
   };
 }

@@ -1,7 +1,7 @@
-// The choice of BIOS or UEFI. Redfish has it among the properties of the boot override, but it is permanent.
+// BIOS or UEFI, and Secure Boot. Redfish has the former among the properties of the boot override, but it is permanent.
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
-import { stableId } from './redfish.js';
+import { hasGuest, stableId } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @param {string} mode */
@@ -28,5 +28,29 @@ export function firmwareSetting(system, machine, signal) {
   return [
     el('p', {}, 'The VM starts with ', el('strong', {}, label(current)), '.'),
     el('button', { type: 'button', 'data-key': other, onclick }, action),
+  ];
+}
+
+/** @param {import('./machine.js').Snapshot} snapshot @param {import('./machine.js').Machine} machine @param {AbortSignal} signal */
+export function secureBootSetting({ system, secureBoot }, machine, signal) {
+  if (!secureBoot) return [ui.muted('Secure Boot needs UEFI.')];
+  const isOn = secureBoot.SecureBootEnable;
+  const action = `Turn Secure Boot ${isOn ? 'off' : 'on'}`;
+  async function onclick() {
+    const effect = isOn
+      ? 'Without Secure Boot, the firmware also boots unsigned images.'
+      : 'With Secure Boot, the firmware boots only signed images and operating systems.';
+    const confirmed = await confirm(
+      { title: `${action} for ${stableId(system)}?`, action, signal },
+      el('p', {}, `${effect} The setting applies from the next start. The VM is not restarted now.`),
+    );
+    if (confirmed) await machine.perform(action, 'PATCH', `${machine.uri}/SecureBoot`, { SecureBootEnable: !isOn });
+  }
+  const isPending = hasGuest(system) && isOn !== (secureBoot.SecureBootCurrentBoot === 'Enabled');
+  const caveat = secureBoot['SecureBootEnable@Message.ExtendedInfo']?.[0]?.Message;
+  const note = caveat ?? (isPending && 'This applies from the next start.');
+  return [
+    el('p', {}, 'Secure Boot is set to ', el('strong', {}, isOn ? 'on' : 'off'), '. ', note),
+    el('button', { type: 'button', 'data-key': action, onclick }, action),
   ];
 }

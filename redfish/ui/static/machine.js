@@ -5,6 +5,7 @@ import { refresher } from './live.js';
 import {
   isRunning,
   readCanOperate,
+  readEach,
   readMedia,
   readTasks,
   stableId,
@@ -22,8 +23,15 @@ import { errorText } from './widgets.js';
  * @property {import('./redfish.js').Medium[]} media
  * @property {Task[]} tasks
  * @property {boolean} canOperate
+ * @property {import('./redfish.js').SecureBoot} [secureBoot] Absent with BIOS.
  */
-/** @typedef {{severity: import('./redfish.js').Health, text: string}} Report */
+/**
+ * @typedef {object} Report
+ * @property {import('./redfish.js').Health} severity
+ * @property {string} text
+ * @property {Report[]} [details] The warnings that came with it.
+ * @property {string} [task] The ID of the task that carries the operation on.
+ */
 
 /** No event reports conditions, the progress of an import, or a change of role. */
 const pollMs = { idle: 5000, task: 1000 };
@@ -83,22 +91,39 @@ export class Machine {
     if (!/^[a-z0-9][a-z0-9.-]*$/.test(this.#id)) throw new ApiError(404, 'This is not the name of a VM.');
     const system = await request('GET', systemUri(this.#id));
     this.#id = stableId(system);
-    const [media, tasks, canOperate] = await Promise.all([
+    const [media, tasks, canOperate, [secureBoot]] = await Promise.all([
       readMedia(this.#id),
       readTasks((id) => id === this.#id),
       readCanOperate(),
+      readEach(system.SecureBoot ? [`${this.uri}/SecureBoot`] : []),
     ]);
-    return { system, media, tasks, canOperate };
+    return { system, media, tasks, canOperate, secureBoot };
   }
 
   /** @param {Task[]} tasks */
   async #follow(tasks) {
     for (const task of tasks) {
-      if (isRunning(task)) this.#followed.add(task.Id);
-      else if (this.#followed.delete(task.Id) && task.TaskState === 'Exception') {
-        this.reports.push({ severity: 'Critical', text: `${taskName(task)} failed. ${await readFailure(task)}` });
+      if (!isRunning(task)) {
+        if (this.#followed.delete(task.Id)) await this.#reportEnd(task);
+      } else if (!this.#followed.has(task.Id)) {
+        this.#followed.add(task.Id);
+        // Not every response names the task that it has started.
+        const accepted = this.reports.find((report) => report.severity === 'OK' && !report.task);
+        if (accepted) accepted.task = task.Id;
       }
     }
+  }
+
+  /** Puts the end of a task in the place of "accepted". Of other tasks, it reports only failures. @param {Task} task */
+  async #reportEnd(task) {
+    const hasFailed = task.TaskState === 'Exception';
+    /** @type {Report} */
+    const outcome = hasFailed
+      ? { severity: 'Critical', text: `${taskName(task)} failed. ${await readFailure(task)}` }
+      : { severity: 'OK', text: `${taskName(task)}: ${task.TaskState.toLowerCase()}.` };
+    const report = this.reports.find((report) => report.task === task.Id);
+    if (report) Object.assign(report, outcome);
+    else if (hasFailed) this.reports.push({ ...outcome, task: task.Id });
   }
 
   /** Performs an action if the user confirms it. @param {import('./action.js').Action} action @param {AbortSignal} signal */
@@ -123,13 +148,16 @@ export class Machine {
     this.#onUpdate();
     try {
       const response = await request(method, uri, body);
-      if (response?.TaskState) this.#followed.add(response.Id);
-      this.reports.push(...warningsOf(response));
-      report.text = `${name}: accepted.`;
+      if (response?.TaskState) {
+        report.task = response.Id;
+        this.#followed.add(response.Id);
+      }
+      report.details = warningsOf(response);
+      if (report.severity === 'OK') report.text = `${name}: accepted.`; // its task may have failed already
     } catch (error) {
-      Object.assign(report, { severity: 'Critical', text: `${name} failed. ${errorText(error)}` });
-      if (!this.reports.includes(report)) this.reports.push(report); // a dismissal must not hide a later failure
+      Object.assign(report, { severity: 'Critical', text: `${name} failed. ${errorText(error)}`, task: undefined });
     }
+    if (isProblem(report) && !this.reports.includes(report)) this.reports.push(report); // it was dismissed too early
     this.#onUpdate();
     this.refresh();
     return report.severity === 'OK';
@@ -139,6 +167,11 @@ export class Machine {
     this.reports = [];
     this.#onUpdate();
   }
+}
+
+/** @param {Report} report */
+export function isProblem({ severity, details = [] }) {
+  return severity !== 'OK' || details.length > 0;
 }
 
 /** The monitor of a failed task responds like a refused request, and so identifies the remedy. @param {Task} task */

@@ -99,7 +99,7 @@ export class Selection {
       const posts = await confirmAction(action, ids, this.#signal);
       if (posts.length > 0) await this.#send(action.name, ids, posts);
     } catch (error) {
-      this.#report([{ severity: 'Critical', text: `${action.name} was not sent. ${ui.errorText(error)}` }]);
+      this.#report({ severity: 'Critical', text: `${action.name} was not sent. ${ui.errorText(error)}` });
     }
     this.#isBusy = false;
     this.#bar.disabled = false;
@@ -115,7 +115,7 @@ export class Selection {
     let accepted = 0;
     this.#bar.disabled = true;
     for (const [index, id] of ids.entries()) {
-      this.#report([{ severity: 'OK', text: `${name}: sending to ${id}…` }, ...details]);
+      this.#report({ severity: 'OK', text: `${name}: sending to ${id}…`, details });
       try {
         const response = await request('POST', posts[index].uri, posts[index].body);
         const warnings = [...warningsOf(response), ...(await readNewWarnings(posts[index].system))];
@@ -125,17 +125,18 @@ export class Selection {
         details.push({ severity: 'Critical', text: `${name} failed for ${id}. ${ui.errorText(error)}` });
       }
     }
-    this.#report([
-      { severity: 'OK', text: `${name}: accepted for ${accepted} of ${ui.systemCount(ids.length)}.` },
-      ...details,
-    ]);
+    this.#report({
+      severity: 'OK',
+      text: `${name}: accepted for ${accepted} of ${ui.systemCount(ids.length)}.`,
+      details,
+    });
   }
 
-  /** @param {import('./machine.js').Report[]} reports */
-  #report(reports) {
+  /** @param {import('./machine.js').Report} report */
+  #report(report) {
     render(
       this.#results,
-      ui.reportNotices(reports, () => render(this.#results)),
+      ui.reportNotice(report, () => render(this.#results)),
     );
   }
 }

@@ -95,8 +95,8 @@ export function table(columns, rows, emptyText) {
   return el('div', { class: 'scroll' }, el('table', {}, tableHead(columns), el('tbody', {}, body)));
 }
 
-/** @param {(Child | Child[])[]} columns */
-export function tableHead(columns) {
+/** @param {string[]} columns */
+function tableHead(columns) {
   const cells = columns.map((name) => el('th', { scope: 'col' }, name));
   return el('thead', {}, el('tr', {}, cells));
 }
@@ -133,8 +133,18 @@ export function systemCount(n) {
   return `${n.toLocaleString()} ${n === 1 ? 'system' : 'systems'}`;
 }
 
-/** @param {import('./machine.js').Report[]} reports @param {() => void} dismiss */
-export function reportNotices(reports, dismiss) {
+/**
+ * Returns one notice with a line for each detail, in the tone of its worst part.
+ * @param {Health} severity @param {import('./machine.js').Report[]} details @param {...Child} content
+ */
+export function detailedNotice(severity, details, ...content) {
+  const all = [severity, ...details.map((detail) => detail.severity)];
+  const worst = all.includes('Critical') ? 'Critical' : all.find((health) => health !== 'OK');
+  return notice(worst ?? 'OK', ...content, ...details.map(({ text }) => el('p', {}, text)));
+}
+
+/** @param {import('./machine.js').Report} report @param {() => void} dismiss */
+export function reportNotice({ severity, text, details = [] }, dismiss) {
   const button = el('button', { type: 'button', class: 'link', onclick: dismiss }, 'Dismiss');
-  return reports.map(({ severity, text }, index) => notice(severity, index === 0 && button, text));
+  return detailedNotice(severity, details, button, text);
 }
