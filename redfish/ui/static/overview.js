@@ -3,10 +3,19 @@ import { overrideText } from './boot.js';
 import { el, render } from './dom.js';
 import { addressesOf } from './inventory.js';
 import { loadedTab } from './loaded.js';
+import { screenPreview } from './preview.js';
 import { readMembers, stableId, systemUri, taskName } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Snapshot} Snapshot */
+
+/** KubeVirt's other conditions repeat the power state or the health. @type {Record<string, string | undefined>} */
+const conditionTexts = {
+  'AgentConnected=True': 'The guest agent is connected.',
+  'LiveMigratable=True': 'The VM can move to another node while it runs.',
+  'LiveMigratable=False': 'The VM cannot move to another node while it runs.',
+  'RestartRequired=True': 'The VM has changes that apply at its next start.',
+};
 
 const networkCard = loadedTab('the addresses', async (id) => {
   const nics = await readMembers(`${systemUri(id)}/EthernetInterfaces`);
@@ -22,9 +31,13 @@ export function overviewTab(panel, machine, signal) {
   const summary = el('div', { class: 'stack' });
   const conditions = el('div', { class: 'stack' });
   const address = el('code', { class: 'address' });
-  const right = el('div', { class: 'stack' }, addressCard(address), network, conditions);
-  panel.append(el('div', { class: 'columns' }, summary, right));
+  const screen = el('div');
+  const updateScreen = screenPreview(screen, machine, signal);
+  const left = el('div', { class: 'stack' }, summary, conditions);
+  const right = el('div', { class: 'stack' }, screen, network, addressCard(address));
+  panel.append(el('div', { class: 'columns' }, left, right));
   return (snapshot) => {
+    updateScreen(snapshot);
     updateNetwork(snapshot);
     render(summary, summaryCard(snapshot));
     render(conditions, conditionsCard(snapshot), snapshot.tasks.length > 0 && tasksCard(snapshot));
@@ -55,16 +68,17 @@ function summaryCard({ system, media }) {
   return ui.card('Summary', ui.facts(values));
 }
 
-/** @param {Snapshot} snapshot */
+/** The system's own conditions are above the tabs. @param {Snapshot} snapshot */
 function conditionsCard({ system, media }) {
-  const all = [system, ...media].flatMap(({ Status }) => Status.Conditions ?? []);
-  const notices = all.map(({ Severity, Message }) => ui.notice(Severity, Message));
-  const rows = system.Oem.KubeVirt.Conditions.map((c) => [c.Type, c.Status, c.Message ?? c.Reason]);
-  return ui.card(
-    'Conditions',
-    notices,
-    ui.table(['Type', 'Status', 'Reason'], rows, 'KubeVirt reports no conditions.'),
+  const ofMedia = media.flatMap(({ Name, Status }) =>
+    (Status.Conditions ?? []).map(({ Message }) => el('p', {}, `${Name}: ${Message}`)),
   );
+  const explained = system.Oem.KubeVirt.Conditions.flatMap(({ Type, Status, Message }) => {
+    const text = conditionTexts[`${Type}=${Status}`];
+    return text ? el('p', { title: Message }, text) : [];
+  });
+  const lines = [...ofMedia, ...explained];
+  return lines.length > 0 && ui.card('Conditions', el('div', { class: 'stack tight' }, lines));
 }
 
 /** @param {Snapshot} snapshot */
