@@ -7,10 +7,12 @@ import { alert, button, card, confirm, consent, focused, link, notices, power, p
 
 /** @typedef {import('playwright-core').Page} Page */
 
+const hung = virtualMachine('cp1.hung', { running: true, guest: { 'ignore-acpi': 'true' } });
+Object.assign(hung.spec.template.spec, { terminationGracePeriodSeconds: 3600 }); // outlasts a slow test
 const fleet = [
   ...['install', 'failure', 'form', 'firmware', 'entries'].map((name) => virtualMachine(`cp1.${name}`)),
   ...['running', 'typo', 'insert'].map((name) => virtualMachine(`cp1.${name}`, { running: true })),
-  virtualMachine('cp1.hung', { running: true, guest: { 'ignore-acpi': 'true' } }),
+  hung,
 ];
 const server = await startServer({ fleet, config: { datavolume: { cert_config_map: 'absent-ca' } } });
 

@@ -93,7 +93,8 @@ async function overview(page, { name, operates }) {
   await visit(page, `systems/cp1.${name}`);
   await card(page, 'Conditions').getByText('move to another node').waitFor();
   assert.doesNotMatch(await page.getByRole('main').innerText(), /LiveMigratable/);
-  if (operates) await page.waitForFunction(`document.querySelector('.preview img')?.naturalWidth`);
+  const isDecoded = (/** @type {HTMLImageElement} */ image) => image.naturalWidth > 0;
+  if (operates) await eventually(async () => assert.ok(await page.locator('.preview img').evaluate(isDecoded)));
   else await card(page, 'Screen').getByText('needs the Operator role').waitFor();
   const shown = () =>
     page.getByRole('group', { name: 'Power' }).getByRole('button', { disabled: !operates }).allTextContents();
@@ -126,6 +127,7 @@ async function secureBoot(page, { name, operates }) {
 
 /** @param {Page} page @param {Role} role */
 async function accounts(page, { name, administers }) {
+  await link(page, '← Systems').click(); // on a phone, a system's page has no other links
   await link(page, 'Accounts').click();
   await page.getByText('Defined in the configuration').first().waitFor();
   assert.deepEqual((await userNames(page)).sort(), administers ? ['admin', 'operator', 'tenant', 'viewer'] : [name]);
