@@ -10,7 +10,10 @@ import (
 var ErrNoPassword = errors.New("a session needs a user name and a password")
 
 // Session is an open Redfish session. Deleting Path ends it.
-type Session struct{ Token, Path, Username string }
+type Session struct {
+	Service               Service
+	Token, Path, Username string
+}
 
 // OpenSession logs in with the client's password.
 func (c *Client) OpenSession(ctx context.Context) (Session, error) {
@@ -20,5 +23,5 @@ func (c *Client) OpenSession(ctx context.Context) (Session, error) {
 	}
 	login := map[string]string{"UserName": username, "Password": password}
 	header, err := c.send(ctx, http.MethodPost, c.service.URL(ServiceRoot+"SessionService/Sessions"), login, nil)
-	return Session{Token: header.Get("X-Auth-Token"), Path: header.Get("Location"), Username: username}, err
+	return Session{Service: c.service, Token: header.Get("X-Auth-Token"), Path: header.Get("Location"), Username: username}, err
 }

@@ -57,5 +57,5 @@ func (l *login) redeem(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	session := map[string]string{"token": l.session.Token, "uri": l.session.Path, "user": l.session.Username}
-	_ = json.NewEncoder(w).Encode(map[string]any{"session": session, "page": l.page})
+	_ = json.NewEncoder(w).Encode(map[string]any{"session": session, "service": l.session.Service, "page": l.page})
 }

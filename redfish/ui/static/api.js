@@ -39,6 +39,11 @@ export function storeSession(session) {
   else sessionStorage.removeItem(storageKey);
 }
 
+/** Returns the server's URL for other clients. It is not the page's when the command ui forwards a port. */
+export function serviceUrl() {
+  return new URL(localStorage.getItem('kubevirt-redfish.service') ?? location.origin);
+}
+
 /** Returns "" if nobody is logged in. */
 export function sessionToken() {
   return currentSession()?.token ?? '';

@@ -1,5 +1,5 @@
 // The Certificate page. The private key never leaves the server, so a new certificate starts with a signing request.
-import { request } from './api.js';
+import { request, serviceUrl } from './api.js';
 import { el } from './dom.js';
 import { root } from './redfish.js';
 import { actionButton, listOf, needsAdministrator, settingsPage } from './settings.js';
@@ -56,7 +56,7 @@ function download(file, pem) {
 
 /** @param {string} collection @param {string[]} current The names of the present certificate. @param {Ask} ask */
 function createRequest(collection, current, ask) {
-  const name = el('input', { required: true, autofocus: true, value: location.hostname });
+  const name = el('input', { required: true, autofocus: true, value: serviceUrl().hostname });
   const others = el('input', { value: current.join(', ') });
   const fields = [ui.field('Common name', name), ui.field('Other names (separated by commas)', others)];
   return ask({ title: 'Create a signing request', action: 'Create' }, fields, async () => {

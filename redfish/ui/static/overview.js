@@ -1,4 +1,5 @@
 // The Overview tab: what the system is, what is wrong with it, and its addresses.
+import { serviceUrl } from './api.js';
 import { overrideText } from './boot.js';
 import { el, render } from './dom.js';
 import { addressesOf } from './inventory.js';
@@ -41,7 +42,7 @@ export function overviewTab(panel, machine, signal) {
     updateNetwork(snapshot);
     render(summary, summaryCard(snapshot));
     render(conditions, conditionsCard(snapshot), snapshot.tasks.length > 0 && tasksCard(snapshot));
-    render(address, `redfish-virtualmedia+${location.origin}${systemUri(stableId(snapshot.system))}`);
+    render(address, `redfish-virtualmedia+${serviceUrl().origin}${systemUri(stableId(snapshot.system))}`);
   };
 }
 

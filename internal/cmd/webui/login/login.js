@@ -4,8 +4,9 @@ const code = location.hash.slice(1);
 history.replaceState(null, '', location.pathname);
 const response = await fetch(location.pathname, { method: 'POST', headers: { 'X-Login-Code': code } });
 if (response.ok) {
-  const { session, page } = await response.json();
+  const { session, service, page } = await response.json();
   sessionStorage.setItem('kubevirt-redfish.session', JSON.stringify(session));
+  localStorage.setItem('kubevirt-redfish.service', service);
   location.replace(page);
 } else {
   document.querySelector('main')?.removeAttribute('hidden');
