@@ -102,9 +102,10 @@ func (c *Client) send(ctx context.Context, method string, target *url.URL, body,
 	if err != nil {
 		return nil, err
 	}
+	withoutQuery := c.service.URL(target.Path).String()
 	response, err := c.Transport().RoundTrip(request)
 	if err != nil {
-		return nil, &url.Error{Op: method, URL: request.URL.String(), Err: err}
+		return nil, &url.Error{Op: method, URL: withoutQuery, Err: err}
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode >= http.StatusMultipleChoices {
@@ -115,7 +116,7 @@ func (c *Client) send(ctx context.Context, method string, target *url.URL, body,
 		err = json.Unmarshal(content, into)
 	}
 	if err != nil {
-		return nil, &url.Error{Op: method, URL: request.URL.String(), Err: fmt.Errorf("invalid Redfish response: %w", err)}
+		return nil, &url.Error{Op: method, URL: withoutQuery, Err: fmt.Errorf("invalid Redfish response: %w", err)}
 	}
 	return response.Header, nil
 }

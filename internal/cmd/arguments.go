@@ -27,3 +27,11 @@ func normalizeLegacyFlags(args []string) ([]string, error) {
 	}
 	return args, nil
 }
+
+// moveVerboseFlag puts a leading -v behind the command. Without a command, it is short for --version.
+func moveVerboseFlag(args []string) []string {
+	if len(args) < 2 || args[0] != "-v" || strings.HasPrefix(args[1], "-") {
+		return args
+	}
+	return append([]string{args[1], args[0]}, args[2:]...)
+}

@@ -41,7 +41,7 @@ type Streams struct {
 // Run executes args, which exclude the program name, and returns the exit code. It writes errors to s.Err, one per
 // line.
 func Run(ctx context.Context, args []string, s Streams, f cmdutil.Factory) int {
-	args, err := normalizeLegacyFlags(args)
+	args, err := normalizeLegacyFlags(moveVerboseFlag(args))
 	if err == nil {
 		err = execute(ctx, args, s, f)
 	}

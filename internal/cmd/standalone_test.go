@@ -168,3 +168,21 @@ func TestCommandsRecognizeTheSimulator(t *testing.T) {
 	require.Regexp(t, "^Passed +simulator: .*\nPassed +kubevirt: .*\nPassed +cdi: .*\n$", requireLine(t, f, "doctor --strict"+flag, cmdutil.ExitOK))
 	require.Contains(t, requireLine(t, f, "list"+flag, cmdutil.ExitFailure), "the simulator has no installation")
 }
+
+func TestAKubeconfigOfAnotherClusterGetsAHint(t *testing.T) {
+	t.Parallel()
+	here, other := newSite(t), newSite(t)
+	login := " -u admin --password-file " + writeFile(t, []byte(e2e.Password))
+	for server, wantsHint := range map[*httptest.Server]bool{here.secure: false, other.secure: true} {
+		for _, line := range []string{"list", "power on prod"} {
+			out, _ := here.run(t, addresses{member: here.secure, flag: server}, line+login)
+			require.Equal(t, wantsHint, strings.Contains(out, cmdutil.URLVariable), out)
+		}
+	}
+}
+
+func TestVerboseMayComeFirstAndAFailureShowsNoQuery(t *testing.T) {
+	out := requireLine(t, variablesFor("https://127.0.0.1:1").withoutCluster(errConnected), "-v list", cmdutil.ExitFailure)
+	require.Contains(t, out, "trace: ")
+	require.NotContains(t, out, "?")
+}

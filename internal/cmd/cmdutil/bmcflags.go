@@ -24,6 +24,8 @@ type BMCFlags struct {
 	// Transport is set by Validate.
 	Transport bmc.Transport
 	service   bmc.Service
+	// finder is the last result of NewFinder.
+	finder *bmcaccess.Finder
 }
 
 // AddTo registers --bmc-url, --server-namespace, and the flags for TLS and the login.
@@ -63,8 +65,19 @@ func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connect
 	if err != nil {
 		return nil, err
 	}
-	return bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
+	f.finder = bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
 		Service: f.service, Namespace: string(f.namespace), Transport: f.Transport, Login: login, Quiet: c.isNamed,
 		Report: func(line string) { cmd.PrintErrf("%s: %s\n", Program, text.Printable(line)) },
-	}), nil
+	})
+	return f.finder, nil
+}
+
+// namesServerAndLogin reports whether the flags would do without a kubeconfig. f may be nil.
+func (f *BMCFlags) namesServerAndLogin() bool { return f != nil && f.URL != "" && f.Login.IsSet() }
+
+// WarnOfOtherCluster is for a command that has failed or found nothing, perhaps because the user forgot the kubeconfig.
+func (f *BMCFlags) WarnOfOtherCluster(cmd *cobra.Command, c *Connection) {
+	if f.namesServerAndLogin() && c.Client != nil && !f.finder.HasMatch() {
+		Warn(cmd, fmt.Sprintf("VMs are selected in cluster %s; if that is not the server's, set $%s instead of --bmc-url", &c.Cluster, URLVariable))
+	}
 }

@@ -52,16 +52,24 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 			if err != nil {
 				return err
 			}
-			if connection.isNamed = connection.Client != nil && command.Changes != nil && command.Changes(); connection.isNamed {
-				cmd.PrintErrf("%s: using cluster %s\n", Program, &connection.Cluster)
+			if err = command.run(ctx, cmd, connection, args); err != nil {
+				command.BMC.WarnOfOtherCluster(cmd, connection)
 			}
-			if err := connection.checkNamespace(ctx, command.requiredNamespace(cmd, connection)); err != nil {
-				return err
-			}
-			return command.Run(ctx, connection, args)
+			return err
 		})
 	}
 	return cmd
+}
+
+func (c ClusterCommand) run(ctx context.Context, cmd *cobra.Command, connection *Connection, args []string) error {
+	connection.isNamed = connection.Client != nil && c.Changes != nil && c.Changes()
+	if connection.isNamed {
+		cmd.PrintErrf("%s: using cluster %s\n", Program, &connection.Cluster)
+	}
+	if err := connection.checkNamespace(ctx, c.requiredNamespace(cmd, connection)); err != nil {
+		return err
+	}
+	return c.Run(ctx, connection, args)
 }
 
 // StartTrace applies -v. Call it before the command runs.
@@ -84,7 +92,7 @@ func (c ClusterCommand) connect(ctx context.Context, f Factory, cmd *cobra.Comma
 		if !errors.Is(err, kubeconfig.ErrNotFound) {
 			return connection, err
 		}
-		if c.BMC.URL == "" || !c.BMC.Login.IsSet() {
+		if !c.BMC.namesServerAndLogin() {
 			return nil, fmt.Errorf("%w (use --kubeconfig, or --bmc-url and --username)", kubeconfig.ErrNotFound)
 		}
 	}

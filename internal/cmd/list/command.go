@@ -71,6 +71,7 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 		return failure
 	}
 	if note := describeOmitted(queries, r); note != "" {
+		f.bmc.WarnOfOtherCluster(cmd, c)
 		cmd.PrintErrf("%s: %s\n", cmdutil.Program, text.Printable(note))
 	}
 	err = f.output.Write(cmd.OutOrStdout(), r, func(w io.Writer) error { return r.writeText(w, f.output, namespace == "") })

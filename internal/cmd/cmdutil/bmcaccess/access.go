@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,6 +35,8 @@ type Access struct {
 	target        Target
 	// server is nil if the installation is unknown.
 	server *server
+	// matched is that of the finder.
+	matched *atomic.Bool
 }
 
 // NewClient returns a client with connections of its own. It sends a change only after [Access.Verify], each time,

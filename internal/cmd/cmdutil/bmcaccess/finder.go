@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"sync/atomic"
 
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -47,6 +48,7 @@ type Finder struct {
 	sharedErr error
 	routes    map[routeKey]route
 	reported  map[string]bool
+	matched   atomic.Bool
 }
 
 type dialFunc = func(ctx context.Context, network, address string) (net.Conn, error)
@@ -82,9 +84,12 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 	return &Access{
 		Address:   bmc.AddressOf(r.service, t.VM.Namespace, t.VM.Name),
 		Published: cmp.Or(published, bmc.AddressOf(cmp.Or(r.published, r.service), t.VM.Namespace, t.VM.Name).String()),
-		Login:     login, route: r, isNamedByUser: f.Service != "", cluster: f.reader, target: t, server: f.server,
+		Login:     login, route: r, isNamedByUser: f.Service != "", cluster: f.reader, target: t, server: f.server, matched: &f.matched,
 	}, nil
 }
+
+// HasMatch reports whether the server has shown any of the selected VMs. f may be nil.
+func (f *Finder) HasMatch() bool { return f != nil && f.matched.Load() }
 
 // Connect returns a client for the server as a whole.
 func (f *Finder) Connect(ctx context.Context) (_ *bmc.Client, err error) {

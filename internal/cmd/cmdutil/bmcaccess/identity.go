@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -43,6 +44,7 @@ func (a *Access) compare(system identity) error {
 	if vm.UID != "" && vm.UID != a.target.VM.UID {
 		return fmt.Errorf("%w: %s serves another cluster, or the VM has just been recreated", ErrOtherVM, a.Address.Service)
 	}
+	a.matched.Store(true)
 	return nil
 }
 
@@ -97,6 +99,6 @@ func (a *Access) verifyCluster(ctx context.Context, c *bmc.Client) error {
 
 // VerifyAddress is [Access.Verify] for an address that other clients will use. c is a client of that address.
 func VerifyAddress(ctx context.Context, cluster client.Reader, t Target, address bmc.Address, c *bmc.Client) error {
-	a := Access{Address: address, target: t, cluster: cluster}
+	a := Access{Address: address, target: t, cluster: cluster, matched: new(atomic.Bool)}
 	return a.Verify(ctx, c)
 }
