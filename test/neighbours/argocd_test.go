@@ -83,7 +83,8 @@ func TestArgoCDUndoesNoneOf100ChangesDuringSyncsOfOtherObjects(t *testing.T) {
 		for _, name := range names {
 			require.Equal(t, c.want, a.field(vmObject("cp1", name), c.field), "the sync has undone the change of %s", name)
 		}
-		require.Equal(t, "ConfigMap", a.field(a.application, "{.status.operationState.syncResult.resources[*].kind}"))
+		// If Argo CD's cache lags, self-healing adds a second sync that finds nothing to apply.
+		require.Contains(t, []string{"ConfigMap", ""}, a.field(a.application, "{.status.operationState.syncResult.resources[*].kind}"))
 	}
 	waitAllOn()
 	a.waitSynced()
