@@ -27,6 +27,18 @@ const (
 
 var oneInstallation = []string{"boot installer bios", "installed", "boot system bios"}
 
+const followLoginLink = `
+read -r link < <(kubevirt-redfish ui --no-browser)
+token=$(curl -sSf --noproxy '*' -X POST -H "X-Login-Code: ${link#*#}" "$link" | grep -oP '"token":"\K[^"]+')
+curl -sSf --noproxy '*' -H "X-Auth-Token: $token" "${link%/login*}/redfish/v1/Systems/demo.node-1" | grep -o '"PowerState":"\w*"'
+`
+
+const searchReport = `
+kubevirt-redfish doctor --report report.yaml
+grep -q 'KubeVirt.BootImage' report.yaml && echo has the log
+! grep -E 'kvr_|PRIVATE KEY|^missing:' report.yaml
+`
+
 // Neither the server nor CDI has an external address, so the commands have nothing but the kubeconfig.
 // The tutorial runs with the feature gates off, as OpenShift Virtualization and Harvester ship.
 func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
@@ -43,6 +55,12 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	require.Equal(t, oneInstallation, installed.bootLog())
 	require.Regexp(t, `(?m)^node-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
 
+	t.Run("ui logs in through a forwarded port", func(t *testing.T) {
+		tutorial.Shell{Dir: t.TempDir()}.Run(t, tutorial.Step{Script: followLoginLink, Output: "...\n\"PowerState\":\"On\"\n"})
+	})
+	t.Run("a report has the server's log, but not the password", func(t *testing.T) {
+		tutorial.Shell{Dir: t.TempDir()}.Run(t, tutorial.Step{Script: searchReport, Output: "...\nhas the log\n"})
+	})
 	t.Run("an interrupted upload leaves a running VM as it was", func(t *testing.T) {
 		v := &vm{t, c, tutorialNamespace, installed.name}
 		v.requireInterruptedUploadLeavesNothing("--restart", "--reinstall")
