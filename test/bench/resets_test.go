@@ -22,11 +22,12 @@ import (
 
 // BenchmarkCalls counts API requests by the server's own metric: none for a GET of a running system, at most one
 // a second for a stopped one, and for a change two reads and one write, which a change to the current state omits. Each
-// change is followed by one POST, for its Event.
+// write is followed by one POST, for its Event.
 func BenchmarkCalls(b *testing.B) {
 	const (
-		user       = "admin" // the default user of --simulate
-		systemPath = "/redfish/v1/Systems/cp1.node-1"
+		user           = "admin" // the default user of --simulate
+		systemPath     = "/redfish/v1/Systems/cp1.node-1"
+		readsPerChange = 2
 	)
 	secret := filepath.Join(b.TempDir(), "password")
 	require.NoError(b, os.WriteFile(secret, []byte(password), 0o600))
@@ -48,7 +49,7 @@ func BenchmarkCalls(b *testing.B) {
 		resetType, wantState string
 		wantRequests         int
 	}{{"ForceOff", "Off", 2}, {"On", "On", 3}, {"On", "On", 2}, {"ForceRestart", "On", 3}, {"GracefulShutdown", "Off", 3}} {
-		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(1, func() {
+		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(reset.wantRequests-readsPerChange, func() {
 			status, body := p.do(b, http.MethodPost, systemPath+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.resetType+`"}`)
 			require.Equal(b, http.StatusNoContent, status, string(body))
 		}))
@@ -70,7 +71,7 @@ func BenchmarkCalls(b *testing.B) {
 		{"ejecting from an empty drive", http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia", `{}`, 2},
 	} {
 		p.waitIdle(b)
-		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(1, func() {
+		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(change.wantRequests-readsPerChange, func() {
 			status, body := p.do(b, change.method, systemPath+change.path, user, change.body)
 			require.Less(b, status, http.StatusMultipleChoices, string(body))
 		}))
