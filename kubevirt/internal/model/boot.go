@@ -39,7 +39,7 @@ func (m *Machine) IsOverrideConsumed() bool {
 // next, and Halted changes the spec.
 func (m *Machine) ranUnobserved() bool {
 	b, vm := m.Boot, m.VM
-	if vm.RunStrategy != RerunOnFailure || vm.StatusStrategy != RerunOnFailure || vm.HasVMI || len(vm.Requests) > 0 || vm.StartFailures > 0 {
+	if vm.RunStrategy != RerunOnFailure || vm.StatusStrategy != RerunOnFailure || vm.HasVMI || len(vm.Requests) > 0 || vm.OptionalFields().StartFailures > 0 {
 		return false
 	}
 	return b.Generation > 0 && vm.ObservedGeneration > b.Generation && vm.ObservedGeneration == vm.Generation && b.IsAppliedTo(&vm.Template)

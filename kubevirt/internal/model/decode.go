@@ -53,9 +53,6 @@ func (w *WireVM) Convert() (*VM, error) {
 	for _, q := range w.Status.Requests {
 		r.Requests = append(r.Requests, ChangeRequest{intern(q.Action), q.UID})
 	}
-	if f := w.Status.StartFailure; f != nil {
-		r.StartFailures, r.RetryAfter = f.Count, f.RetryAfter
-	}
 	if r.Labels[markers.ManagedBy] == markers.Product {
 		r.Template.markBlank()
 	}
@@ -102,6 +99,9 @@ func (w *WireVM) optionalFields() *OptionalFields {
 		fields.Member = record.ParseMemberReport(annotations.Member)
 		fields.Manufacturer = parseProductName(annotations.Manufacturer)
 		fields.Model = parseProductName(annotations.Model)
+	}
+	if f := w.Status.StartFailure; f != nil {
+		fields.StartFailures, fields.RetryAfter = f.Count, f.RetryAfter
 	}
 	if fields == (OptionalFields{}) {
 		return nil

@@ -54,8 +54,8 @@ func TestVMIsDecoded(t *testing.T) {
 			Condition{"Ready", "False", "VMINotExists", "VMI does not exist", mustParseTime(t, "2026-07-01T10:00:00Z")},
 			Condition{Kind: "RestartRequired", Status: "True"},
 		),
-		Requests:      []ChangeRequest{{"Stop", "vmi-1"}, {"Start", ""}},
-		StartFailures: 3, RetryAfter: new(mustParseTime(t, "2026-07-01T12:01:00Z")),
+		Requests: []ChangeRequest{{"Stop", "vmi-1"}, {"Start", ""}},
+		Optional: &OptionalFields{StartFailures: 3, RetryAfter: new(mustParseTime(t, "2026-07-01T12:01:00Z"))},
 	}
 	require.Equal(t, want, mustDecode[WireVM, *VM](t, readTestdata(t, "vm-full.json")))
 }

@@ -22,7 +22,7 @@ func TestUnobservedVMIConsumesTheOverride(t *testing.T) {
 		"no generation recorded":        {func(m *model.Machine) { m.Boot.Generation = 0 }, false},
 		"no VMI created since":          {func(m *model.Machine) { m.VM.ObservedGeneration = 3 }, false},
 		"spec changed since":            {func(m *model.Machine) { m.VM.Generation = 5 }, false},
-		"VMI never ran":                 {func(m *model.Machine) { m.VM.StartFailures = 1 }, false},
+		"VMI never ran":                 {func(m *model.Machine) { m.VM.Optional = &model.OptionalFields{StartFailures: 1} }, false},
 		"VMI not cached yet":            {func(m *model.Machine) { m.VM.HasVMI = true }, false},
 		"start requested":               {func(m *model.Machine) { m.VM.Requests = []model.ChangeRequest{{Action: model.ActionStart}} }, false},
 		"run strategy not yet observed": {func(m *model.Machine) { m.VM.StatusStrategy = model.Halted }, false},

@@ -74,8 +74,6 @@ type VM struct {
 	ObservedGeneration int64 // the generation from which the last VMI was created
 	Conditions         Conditions
 	Requests           []ChangeRequest
-	StartFailures      int
-	RetryAfter         *time.Time // nil if KubeVirt reports none
 	// Optional is nil for most VMs. Read it with [VM.OptionalFields].
 	Optional *OptionalFields
 }
@@ -91,6 +89,8 @@ type OptionalFields struct {
 	BootsKernel     bool   // firmware.kernelBoot names a kernel
 	TracksBlocks    bool   // changed block tracking is on
 	BootRecord      string // the template's [BootRecordAnnotation]
+	StartFailures   int
+	RetryAfter      *time.Time // nil if KubeVirt reports none
 	// Manufacturer and Model replace the defaults that the system reports.
 	Manufacturer, Model ProductName
 	// Member may be out of date, or about another VM. Read it with [Machine.memberReport].

@@ -157,10 +157,10 @@ func retryingStatus(m *model.Machine, now time.Time) redfish.Status {
 		return s
 	}
 	message := cmp.Or(importProblem(m, now), vmProblem(m.VM))
-	if n := m.VM.StartFailures; n > 0 {
+	if n := m.VM.OptionalFields().StartFailures; n > 0 {
 		message = "The start failed " + strconv.Itoa(n) + " times in a row"
-		if m.VM.RetryAfter != nil {
-			message += "; the next attempt is not before " + m.VM.RetryAfter.UTC().Format(time.RFC3339)
+		if next := m.VM.OptionalFields().RetryAfter; next != nil {
+			message += "; the next attempt is not before " + next.UTC().Format(time.RFC3339)
 		}
 		message += "."
 	}
@@ -206,7 +206,7 @@ func importProblem(m *model.Machine, now time.Time) string {
 
 // startProblem returns why a VMI that is not Running yet does not advance.
 func startProblem(m *model.Machine, now time.Time) string {
-	if reason := cmp.Or(importProblem(m, now), vmProblem(m.VM)); reason != "" || !model.IsStalled(m.VMI.Created, now) && m.VM.StartFailures == 0 {
+	if reason := cmp.Or(importProblem(m, now), vmProblem(m.VM)); reason != "" || !model.IsStalled(m.VMI.Created, now) && m.VM.OptionalFields().StartFailures == 0 {
 		return reason
 	}
 	if c := cmp.Or(m.VMI.SyncError(), m.StartError); c != nil {

@@ -52,7 +52,9 @@ func TestPowerStateAndHealth(t *testing.T) {
 	probeFails := modeltest.WithVMICondition("Ready", "False", "ContainersNotReady", "containers with unready status: [compute]")
 	createFails := withVMCondition("Failure", "True", "FailedCreate", "exceeded quota")
 	needsRecovery := withVMCondition("ManualRecoveryRequired", "True", "", "")
-	backOff := func(m *model.Machine) { m.VM.StartFailures, m.VM.RetryAfter = 3, new(modeltest.Noon.Add(time.Minute)) }
+	backOff := func(m *model.Machine) {
+		m.VM.Optional = &model.OptionalFields{StartFailures: 3, RetryAfter: new(modeltest.Noon.Add(time.Minute))}
+	}
 	tests := map[string]struct {
 		m       *model.Machine
 		power   redfish.PowerState
