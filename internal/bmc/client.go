@@ -163,7 +163,7 @@ func (c *Client) DialWebSocket(ctx context.Context, path, uri string) (*websocke
 		stop = context.AfterFunc(ctx, func() { _ = info.Conn.Close() })
 	}}
 	dialer := websocket.Dialer{TLSClientConfig: c.transport.TLSClientConfig, Proxy: c.transport.Proxy, NetDialContext: c.transport.DialContext}
-	traced := trace.Start(ctx, http.MethodGet, target) //nolint:bodyclose // it returns no response
+	traced := trace.Start(ctx, http.MethodGet, target)                                                            //nolint:bodyclose // it returns no response
 	conn, response, err := dialer.DialContext(httptrace.WithClientTrace(ctx, hooks), target.String(), c.header()) //nolint:bodyclose // the body is in memory
 	traced(response, err)
 	if errors.Is(err, websocket.ErrBadHandshake) {
