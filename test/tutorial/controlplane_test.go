@@ -30,14 +30,10 @@ func TestLabTutorialCreatesAControlPlaneAndDrainsANode(t *testing.T) {
 		output, err := exec.Command("make", "-C", shell.Dir, "lab-stop", "LAB_DIR="+state).CombinedOutput()
 		require.NoError(t, err, "%s", output)
 	})
-	for _, step := range Read(t, "../../docs/tutorials/control-plane.md") {
-		step.Ignore = regexp.MustCompile(`\b(prod|node)-\d\b`) // the scheduler chooses each member's node
-		code := 0
-		if strings.Contains(step.Script, "# exits with 3") {
-			code = 3
-		}
-		shell.RunWithExitCode(t, step, code)
-	}
+	shell.Follow(t, Guide{
+		Path:   "../../docs/tutorials/control-plane.md",
+		Ignore: regexp.MustCompile(`\b(prod|node)-\d\b`), // the scheduler chooses each member's node
+	})
 }
 
 // kubectlDir returns a directory with the lab's kubectl.

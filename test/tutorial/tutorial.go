@@ -1,10 +1,11 @@
-// Package tutorial runs the commands of a page in docs/tutorials, and compares their output with the page.
+// Package tutorial runs the commands of a tutorial or a guide, and compares their output with the page.
 //
 // A step is a fenced sh block. The text block that follows it is its standard output and standard error; without one,
 // the step must print nothing. There, a line "..." stands for any number of lines. Blank lines, the width of columns
-// and values that differ between runs, such as durations, are not compared.
+// and values that differ between runs, such as durations, are not compared. A step that fails says so in a comment, such
+// as "# exits with 3". A message that the page quotes without its command goes into a console block.
 //
-// Read first: [Read], [Shell].
+// Read first: [Guide], [Shell].
 package tutorial
 
 import (

@@ -3,6 +3,7 @@ package tutorial
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -39,4 +40,18 @@ func TestStepsShareFilesAndNeedNotEnd(t *testing.T) {
 	require.Equal(t, "a\n", steps[1].Output)
 	shell.Run(t, steps[0])
 	shell.Watch(t, steps[1])
+}
+
+func TestGuideIsPreparedAdaptedAndPartlySkipped(t *testing.T) {
+	shell := Shell{Dir: t.TempDir()}
+	page := filepath.Join(shell.Dir, "page.md")
+	const text = "```sh\nreboot-node\n```\n\n```sh\ncp given NAME; exit 3 # exits with 3\n```\n"
+	require.NoError(t, os.WriteFile(page, []byte(text), 0o600))
+	shell.Follow(t, Guide{
+		Path:    page,
+		Skip:    map[string]string{"reboot-node": "there is no such program"},
+		Before:  map[string]func(){"cp given": func() { shell.Run(t, Step{Script: "touch given"}) }},
+		Replace: strings.NewReplacer("NAME", "copy"),
+	})
+	require.FileExists(t, filepath.Join(shell.Dir, "copy"))
 }
