@@ -65,7 +65,7 @@ check: ## run the fast tests outside test/ that your edits affect; use this whil
 	GOGC=400 $(GO) test -vet=off -short -p 4 $$($(GO) list -e ./... | grep -v '/kubevirt-redfish/test/')
 
 .PHONY: test
-test: build ## run the fast tests: unit, simulator, conformance, compatibility (see docs/testing.md)
+test: build ## run the fast tests: unit, simulator, conformance, compatibility (see docs/develop/testing.md)
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
 	E2E_BINARY='$(E2E_BINARY)' $(TEST) -short -p 4 $(FAST)
 
@@ -292,7 +292,7 @@ test-ui: $(UI_TOOLS) build build-full ## test the web UI and the consoles in hea
 bench-ui: $(UI_TOOLS) build ## measure the web UI's size, and its list of 10,000 systems, against their limits
 	$(UI_ENV) node test/ui/bench.js
 
-# Releases. See docs/contributing.md.
+# Releases. See docs/develop/contributing.md.
 MODULES  += tools/dist
 PLATFORMS = linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"

@@ -9,7 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// closure is why a console closes. Its code tells the client whether to reconnect; see docs/consoles.md.
+// closure is why a console closes. Its code tells the client whether to reconnect; see docs/reference/consoles.md.
 type closure struct {
 	code   int
 	reason string

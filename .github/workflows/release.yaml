@@ -1,4 +1,4 @@
-# See "Releases" in docs/contributing.md for the variables and the secret.
+# See "Releases" in docs/develop/contributing.md for the variables and the secret.
 name: Release
 
 on:

@@ -154,7 +154,7 @@ func TestEveryPhaseAndStepThatBecomesAReasonIsDeclared(t *testing.T) {
 
 func TestManualListsTheReasonsOfEachCondition(t *testing.T) {
 	listed := map[string][]string{}
-	for _, page := range []string{"control-planes.md", "maintenance.md"} {
+	for _, page := range []string{"guides/create-control-plane.md", "guides/maintain-nodes.md"} {
 		text, err := os.ReadFile("../../docs/" + page)
 		require.NoError(t, err)
 		table := regexp.MustCompile(`\| Condition \| Reasons.*\n.*\n((?:\|.*\n)+)`).FindSubmatch(text)

@@ -1,5 +1,5 @@
 // Package bootimage holds what the protocol, the backend and the commands share about the action KubeVirt.BootImage.
-// docs/boot-image.md specifies the action. The package imports no other part of the project.
+// docs/reference/boot-image.md specifies the action. The package imports no other part of the project.
 package bootimage
 
 import (

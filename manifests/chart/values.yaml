@@ -99,7 +99,7 @@ rbac:
   # Namespaces in which the server may get Secrets, for per-VM credentials.
   vmCredentialNamespaces: []
   # Admission policies that only warn and audit, for a cluster whose mutating webhooks make one deny the real requests.
-  # See docs/security.md.
+  # See docs/design/security.md.
   auditOnlyPolicies: []
 
 networkPolicy:

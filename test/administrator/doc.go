@@ -9,7 +9,7 @@
 // The observer follows a disk's content through restores and storage migrations, whatever the names of its claims.
 //
 // A seed yields a script, which does not depend on the state of the lab. A failure prints the script up to the failing
-// step, and -replay runs it again. See docs/testing.md.
+// step, and -replay runs it again. See docs/develop/testing.md.
 //
 // The package contains only tests. They import no product package, and spell out the names of labels and annotations.
 //

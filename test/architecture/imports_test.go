@@ -1,4 +1,4 @@
-// Package architecture tests the import rules of docs/architecture.md.
+// Package architecture tests the import rules of docs/design/architecture.md.
 package architecture
 
 import (

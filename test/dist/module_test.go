@@ -31,7 +31,7 @@ func TestModuleWorksOutsideTheCheckout(t *testing.T) {
 		t.Run("import "+name, func(t *testing.T) { requireImportBuilds(t, newModule(t, env), name) })
 	}
 	t.Run("import kubevirt after the documented command", func(t *testing.T) {
-		command := regexp.MustCompile(`(?m)^go mod edit -exclude \S+`).Find(readFile(t, root, "docs/contributing.md"))
+		command := regexp.MustCompile(`(?m)^go mod edit -exclude \S+`).Find(readFile(t, root, "docs/develop/contributing.md"))
 		require.NotEmpty(t, command)
 		s := newModule(t, env)
 		s.run(t, strings.Fields(string(command))...)

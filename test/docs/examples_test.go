@@ -31,7 +31,7 @@ func TestExamples(t *testing.T) {
 
 	t.Run("a simulated VM installs from an ISO", func(t *testing.T) {
 		t.Parallel()
-		script := codeBlocks(readSection(t, "docs/simulator.md", "Install a VM from an ISO"), "sh")[0]
+		script := codeBlocks(readSection(t, "docs/reference/simulator.md", "Install a VM from an ISO"), "sh")[0]
 		s := startServer(t, binary)
 		require.Regexp(t, `^(20\d\n){3}$`, s.runScript(t, script))
 		s.awaitOutput(t, `(?s)(from=kubevirt-redfish-cd .*installed=root .*from=root )`)

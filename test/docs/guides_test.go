@@ -25,8 +25,8 @@ func TestGuidesLeadFromTheChartToAConnectedAndEjectedCluster(t *testing.T) {
 // Nothing of ours fails without these steps, so only the manual can tell users about them.
 func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
 	for name, c := range map[string]struct{ page, section, want string }{
-		"a stopped member is started again":  {"docs/recovery.md", "Replace a member", "`online: false`"},
-		"a rotated password is copied":       {"docs/control-planes.md", "Credentials", "apply the output of `snippets` again"},
+		"a stopped member is started again":  {"docs/guides/recover-member.md", "Replace a member", "`online: false`"},
+		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "apply the output of `snippets` again"},
 		"subscriptions need another login":   {"docs/installers/metal3.md", "Credentials", "`BMCEventSubscription`"},
 		"an added host is used by a Machine": {"docs/installers/openshift.md", "Add or replace a member", "kind: Machine\n"},
 	} {

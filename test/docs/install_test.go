@@ -30,7 +30,7 @@ func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 
 // An upgrade with a values file drops the values of the installation's flags.
 func TestTheFirstValuesFileKeepsTheControllerLimited(t *testing.T) {
-	require.True(t, hasLimitingValues(readSection(t, "docs/installation.md", "Expose a VM")))
+	require.True(t, hasLimitingValues(readSection(t, "docs/guides/install.md", "Expose a VM")))
 }
 
 func hasLimitingValues(text string) bool {

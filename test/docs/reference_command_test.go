@@ -33,7 +33,7 @@ func TestCommandReferenceIsCurrent(t *testing.T) {
 			}
 		}
 	}
-	requireGenerated(t, "docs/commands.md", index.String()+"\n## Cluster flags\n"+renderFlags(clusterFlags())+sections.String()+"\n")
+	requireGenerated(t, "docs/reference/commands.md", index.String()+"\n## Cluster flags\n"+renderFlags(clusterFlags())+sections.String()+"\n")
 }
 
 // newCommandTree has only passwords in its environment, which stand in for the reader's answers to prompts.

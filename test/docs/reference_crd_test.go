@@ -66,7 +66,7 @@ func TestCRDReferenceIsCurrent(t *testing.T) {
 			field.writeRows(t, &out, "")
 		}
 	}
-	requireGenerated(t, "docs/crds.md", out.String()+"\n")
+	requireGenerated(t, "docs/reference/crds.md", out.String()+"\n")
 }
 
 // writeRows writes a row for each field below f.

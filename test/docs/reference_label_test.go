@@ -11,7 +11,7 @@ import (
 )
 
 func TestLabelReferenceHasEveryKeyOfTheCode(t *testing.T) {
-	page := readFile(t, "docs/labels.md")
+	page := readFile(t, "docs/reference/labels.md")
 	var keys []string
 	for _, dir := range []string{"controlplane", "internal", "kubevirt", "vmpolicy"} {
 		require.NoError(t, fs.WalkDir(repository, dir, func(name string, _ fs.DirEntry, err error) error {
@@ -28,5 +28,5 @@ func TestLabelReferenceHasEveryKeyOfTheCode(t *testing.T) {
 	}
 	require.Subset(t, keys, []string{"adopt", "used-members", "privileged-members"}, "each way to declare a key is found")
 	missing := slices.DeleteFunc(keys, func(key string) bool { return strings.Contains(page, "`"+key+"`") })
-	require.Empty(t, missing, "add these to docs/labels.md")
+	require.Empty(t, missing, "add these to docs/reference/labels.md")
 }

@@ -20,7 +20,7 @@ import (
 var update = flag.Bool("update", false, "write the generated references")
 
 func TestConfigurationReferenceIsCurrent(t *testing.T) {
-	requireGenerated(t, "docs/configuration.md", renderReference(t, readSchema(t)))
+	requireGenerated(t, "docs/reference/configuration.md", renderReference(t, readSchema(t)))
 }
 
 // requireGenerated compares the generated part of a page with want, or replaces it with -update.

@@ -247,7 +247,7 @@ func (r *reader) createWorker(t *testing.T) {
 	t.Helper()
 	writeFile(t, filepath.Join(r.dir, "worker.yaml"), codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
 	r.run(t, "kubectl apply -f worker.yaml")
-	credentials := codeBlocks(readGuide(t, "../vm-credentials.md"), "sh")[0]
+	credentials := codeBlocks(readGuide(t, "../guides/users.md"), "sh")[0]
 	r.run(t, strings.ReplaceAll(credentials, "node-0", "node-1"))
 	require.Empty(t, r.run(t, "kubevirt-redfish snippets agent -n cp1 -l role=worker --bmc-url https://"+guideHost+" --insecure"))
 }

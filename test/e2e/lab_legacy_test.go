@@ -60,7 +60,7 @@ func TestLabLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
 	require.Zero(t, server.Terminate(t))
 }
 
-// Follows docs/migration.md.
+// Follows docs/guides/migrate.md.
 func TestLabLegacyInstallationMovesToHelm(t *testing.T) {
 	s, b, server := installLegacy(t)
 	b.reset(t, "On")

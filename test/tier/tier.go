@@ -1,4 +1,4 @@
-// Package tier assigns tests to the tiers of docs/testing.md.
+// Package tier assigns tests to the tiers of docs/develop/testing.md.
 package tier
 
 import (

@@ -33,7 +33,7 @@ func (in *installation) readConfiguration(ctx context.Context) (*config.Config, 
 	case err != nil:
 		return nil, in.notChecked(err)
 	case f.Content == nil:
-		return nil, report{failed.Because("The configuration, %s, does not exist.", f).WithFix("create it as in docs/installation.md")}
+		return nil, report{failed.Because("The configuration, %s, does not exist.", f).WithFix("create it as in docs/guides/install.md")}
 	default:
 		return in.parseConfiguration(ctx, f, env)
 	}

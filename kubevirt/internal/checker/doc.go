@@ -1,5 +1,5 @@
 // Package checker searches every interleaving of one VM's life cycle, up to a bound, for a broken invariant. It has only
-// tests. docs/testing.md says how to run them.
+// tests. docs/develop/testing.md says how to run them.
 //
 // The search runs the real planners on two replicas, and applies their real patches to a model of KubeVirt. It prints
 // the shortest trace to each invariant that it finds broken.

@@ -189,7 +189,7 @@ type scope struct {
 
 const powerActions = "^(On|Force|Graceful|BootImage|virtctl stop)"
 
-// docs/testing.md has the numbers of states.
+// docs/develop/testing.md has the numbers of states.
 var (
 	fastScopes = []scope{
 		{bound: bound{calm: 2}, setups: "(Always|Manual).*with reb"},

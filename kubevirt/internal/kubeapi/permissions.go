@@ -14,7 +14,7 @@ import (
 )
 
 // Permission is an RBAC permission of the service account. The values are metric labels and must not change.
-// docs/rbac.md says what works without each.
+// docs/reference/rbac.md says what works without each.
 type Permission string
 
 const (

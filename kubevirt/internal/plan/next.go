@@ -32,7 +32,7 @@ type rule struct {
 	step func(*model.Machine, Input) Step
 }
 
-// rules is all that the server does for a VM in the background, in order of priority. docs/architecture.md has the
+// rules is all that the server does for a VM in the background, in order of priority. docs/design/architecture.md has the
 // diagram.
 var rules = []rule{
 	{AdoptLegacyRule, adoptLegacyStep},

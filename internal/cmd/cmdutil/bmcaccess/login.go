@@ -69,7 +69,7 @@ func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
 	}
 	shared, err := f.sharedLogin(ctx)
 	if err != nil {
-		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or a Secret as in docs/vm-credentials.md", ErrNoLogin, ownErr, err)
+		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or a Secret as in docs/guides/users.md", ErrNoLogin, ownErr, err)
 	}
 	return *shared, nil
 }
