@@ -71,7 +71,7 @@ func (in *installation) checkServerCertificate(ctx context.Context) report {
 	}
 	if len(data) == 0 {
 		return report{warning.Because("Secret %s does not exist: the server has not started, or it generates a new certificate at each start.", install.TLSSecret).
-			WithFix("resolve the results of server and server-rbac, or store your own certificate as in docs/guides/expose.md")}
+			WithFix("resolve the results of server and server-rbac, or create it with your own certificate in tls.crt and its key in tls.key")}
 	}
 	return in.checkServerKeyPair(install.Secret(install.TLSSecret), data[corev1.TLSCertKey], data[corev1.TLSPrivateKeyKey])
 }
@@ -135,7 +135,7 @@ func (in *installation) mayNameLoadBalancer(n hostName) bool {
 func (in *installation) checkKeyPair(s install.Store, chain, key []byte, names []hostName) report {
 	pair, err := tls.X509KeyPair(chain, key)
 	if err != nil { // its text can quote the input
-		return report{failed.Because("%s does not hold a certificate with its private key.", s).WithFix("store both in it as PEM; see docs/guides/expose.md")}
+		return report{failed.Because("%s does not hold a certificate with its private key.", s).WithFix("store both in it as PEM")}
 	}
 	c := certificate{pair.Leaf, s}
 	r := in.checkValidity(c)

@@ -33,7 +33,8 @@ func (in *installation) readConfiguration(ctx context.Context) (*config.Config, 
 	case err != nil:
 		return nil, in.notChecked(err)
 	case f.Content == nil:
-		return nil, report{failed.Because("The configuration, %s, does not exist.", f).WithFix("create it as in docs/guides/install.md")}
+		return nil, report{failed.Because("The configuration, %s, does not exist.", f).
+			WithFix("upgrade the Helm release, or create it from a config.yaml that passes: kubevirt-redfish config check config.yaml")}
 	default:
 		return in.parseConfiguration(ctx, f, env)
 	}

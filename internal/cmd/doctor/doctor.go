@@ -95,7 +95,7 @@ func (in *installation) notChecked(err error) report {
 	if !apierrors.IsForbidden(err) {
 		in.err = err
 	}
-	return report{preflight.NotChecked.Because("Permission denied: %v.", err).WithFix("run doctor with the permissions in docs/reference/doctor.md")}
+	return report{preflight.NotChecked.Because("Permission denied: %v.", err).WithFix("have that permission granted, or run doctor as an administrator")}
 }
 
 // orPassed returns r, or a passed result if r is empty.

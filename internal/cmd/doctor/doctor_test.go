@@ -207,7 +207,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"no binding":       {objects{"ClusterRoleBinding /kubevirt-redfish-controller": gone}, failed, "cluster-wide.*kubectl create clusterrolebinding"},
 		"empty role":       {objects{"Role ~/kubevirt-redfish-controller": "rules: [{apiGroups: [''], resources: ['*'], verbs: ['*']}]"}, failed, "leases.*kubectl patch role .* -n kubevirt-redfish"},
 		"listed namespace": {narrow().and(objects{"RoleBinding site/controller": gone}), failed, "in namespace site.*create rolebinding kubevirt-redfish-controller-namespace -n site.*kubectl apply"},
-		"narrow role only": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host)}), failed, "has no --namespaces.*docs/guides/create-control-plane.md$"},
+		"narrow role only": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host)}), failed, "has no --namespaces.*controller-namespace.yaml in each of them$"},
 		"absent namespace": {narrow().and(objects{controllerKey: controllerWith("--bmc-url=https://" + host + ", '--namespaces=site,typo'")}), warning, "Namespace typo"},
 		"server binding":   {bindingController.and(objects{"ClusterRoleBinding /binder": gone}), failed, "bind clusterroles.*helm upgrade"},
 		"preflight":        {objects{"ClusterRoleBinding /kubevirt-redfish-preflight": gone}, warning, "resourcequotas"},

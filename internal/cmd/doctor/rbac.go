@@ -121,7 +121,7 @@ func (in *installation) checkControllerRBAC(ctx context.Context) report {
 }
 
 // limitController has the steps that go with the component controller-namespaces.
-const limitController = "set --namespaces and apply manifests/rbac/controller-namespace.yaml in each of them, as in docs/guides/create-control-plane.md"
+const limitController = "set --namespaces and apply manifests/rbac/controller-namespace.yaml in each of them"
 
 // hasLimitedControllerRole reports whether the controller may cordon nodes, but neither read Secrets nor change VMs in
 // all namespaces. It is false after a failed review, which checkGrants then reports.
@@ -166,7 +166,7 @@ func (g grant) report(denied []permission.Permission) result {
 	if slices.ContainsFunc(denied, g.required) {
 		return failed.Because("%s", lack)
 	}
-	return warning.Because("%s It works with fallbacks or fewer features; see docs/reference/rbac.md.", lack)
+	return warning.Because("%s It works with fallbacks or fewer features.", lack)
 }
 
 func (g grant) where() string {

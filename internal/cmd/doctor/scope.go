@@ -49,7 +49,7 @@ var (
 func (in *installation) checkDangerous(ctx context.Context, w *install.Workload, probes []permission.Permission) report {
 	l := limit{
 		probes: everything, applies: anywhere, because: "like an administrator",
-		helm: "upgrade the release, which restores its roles", kustomize: "apply this version's manifests; for the legacy role, follow docs/guides/migrate.md",
+		helm: "upgrade the release, which restores its roles", kustomize: "apply this version's manifests, after ejecting any media that the legacy product has inserted",
 	}
 	if r := in.checkLimits(ctx, w, l); len(r) > 0 {
 		return r
@@ -127,8 +127,9 @@ func (in *installation) namespaceLimits(probes []permission.Permission) []limit 
 	roles := []string{vmRole, importerRole, consoleRole}
 	return []limit{{
 		probes: probes, applies: clusterWide, because: "although it serves " + describeNamespaces(served), roles: roles,
-		helm:      fmt.Sprintf("list %s in the value namespaces and set rbac.clusterWide=auto, or false with existingConfigSecret", list),
-		kustomize: fmt.Sprintf("bind its roles in %s as in docs/reference/rbac.md and add the component manifests/components/server-namespaces", list),
+		helm: fmt.Sprintf("list %s in the value namespaces and set rbac.clusterWide=auto, or false with existingConfigSecret", list),
+		kustomize: fmt.Sprintf("apply manifests/rbac/bind-namespace.yaml in %s, with importer.yaml and console.yaml if you use those, "+
+			"and add the component manifests/components/server-namespaces", list),
 	}, {
 		probes: probes, because: "where it has no chassis and no control plane", roles: append(roles, membersRole),
 		applies: func(namespace string) bool { return namespace != "" && !slices.Contains(served, namespace) },

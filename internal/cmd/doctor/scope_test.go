@@ -105,7 +105,7 @@ var excesses = map[preflight.Check]map[string]fault{
 		"cluster-admin": {objects{"ClusterRole /cluster-admin": allows("'*'", "'*'", "'*'"), "ClusterRoleBinding /oops": bindingTo(serverName, "cluster-admin")},
 			warning, `may do anything cluster-wide.*ClusterRoleBinding oops \(role cluster-admin\)$`},
 		"legacy role": {objects{"ClusterRole /kubevirt-redfish-legacy": legacyRules(), "ClusterRoleBinding /legacy": bindingTo(serverName, "kubevirt-redfish-legacy")},
-			warning, "list, update secrets.* cluster-wide, which it never needs.*docs/guides/migrate.md"},
+			warning, "list, update secrets.* cluster-wide, which it never needs.*after ejecting"},
 		"tokens": {objects{"ClusterRole /t": allows("", "serviceaccounts/token", "create"), "RoleBinding ~/t": bindingTo(serverName, "t")},
 			warning, "serviceaccounts/token in namespace kubevirt-redfish"},
 	},

@@ -17,7 +17,7 @@ func (in *installation) checkServer(ctx context.Context) report {
 	switch {
 	case errors.Is(in.serverErr, blockedBy("server")):
 		return report{failed.Because("Deployment %s/%s does not exist.", in.namespace, serverName).
-			WithFix("name the installation's namespace with --namespace, or install it as in docs/guides/install.md")}
+			WithFix("name the installation's namespace with --namespace, or install the Helm chart")}
 	case in.serverErr != nil:
 		return in.notChecked(in.serverErr)
 	}
@@ -44,7 +44,7 @@ func (in *installation) checkUnmanagedPlanes() report {
 		return nil
 	}
 	return report{warning.Because("The controller does not manage the control planes in %s.", describeNamespaces(unmanaged)).
-		WithFix("delete them, or add their namespaces to the chart's controller.namespaces, or to --namespaces with a binding as in docs/reference/rbac.md")}
+		WithFix("delete them, or add their namespaces to the chart's controller.namespaces, or to --namespaces with manifests/rbac/controller-namespace.yaml applied in each")}
 }
 
 func (in *installation) checkReplicas(ctx context.Context, w *install.Workload) report {

@@ -69,7 +69,8 @@ func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
 	}
 	shared, err := f.sharedLogin(ctx)
 	if err != nil {
-		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or a Secret as in docs/guides/users.md", ErrNoLogin, ownErr, err)
+		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or name a BMC Secret in the VM's annotation %s",
+			ErrNoLogin, ownErr, err, markers.Credentials)
 	}
 	return *shared, nil
 }
