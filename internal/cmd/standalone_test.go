@@ -89,8 +89,6 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 		"list -l a=b":                          "--selector needs access to Kubernetes",
 		"power off -l a=b -n cp1":              "--selector needs access to Kubernetes",
 		"boot vm/node-1 -n cp1 --iso a.iso":    "uploading a file needs access to Kubernetes",
-		"power on vm/node-1":                   "--namespace is required",
-		"power on prod":                        "--namespace is required",
 		"power on vm/cp1.node-1":               "write vm/node-1 -n cp1",
 		"power on node-1 -n cp1":               "write vm/node-1",
 		"power on vm/node-1 vm/typo -n cp1":    "VM typo in namespace cp1: not found",
@@ -101,6 +99,9 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 		"boot vm/node-1 -n cp1 --iso http://127.0.0.1:1/a --disk-first": "--disk-first needs access to Kubernetes",
 	} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), want)
+	}
+	for _, line := range []string{"power on vm/node-1", "power on prod", "console vm/node-1"} {
+		require.Contains(t, requireLine(t, f, line, cmdutil.ExitUsage), "--namespace is required")
 	}
 	s.isReleased.Store(true)
 	require.Contains(t, requireLine(t, f, "power off vm/node-0 -n cp1", cmdutil.ExitFailure), "too old to say what is at risk")
@@ -130,6 +131,15 @@ func TestAnInvalidVariableIsNamed(t *testing.T) {
 		v[name] = value
 		require.Contains(t, requireLine(t, v.withoutCluster(errConnected), "list", cmdutil.ExitUsage), name)
 	}
+}
+
+func TestARefusedLoginNamesThePasswordVariable(t *testing.T) {
+	t.Parallel()
+	v := variablesFor(newSite(t).secure.URL)
+	v[cmdutil.PasswordVariable] = "that of an earlier server"
+	f := v.withoutCluster(errConnected)
+	require.Contains(t, requireLine(t, f, "list", cmdutil.ExitFailure), cmdutil.PasswordVariable)
+	require.NotContains(t, requireLine(t, f, "list --password-file "+writeFile(t, []byte("wrong")), cmdutil.ExitFailure), cmdutil.PasswordVariable)
 }
 
 func TestAControlPlaneThatIsPartlyHiddenNeedsItsMembersNamed(t *testing.T) {

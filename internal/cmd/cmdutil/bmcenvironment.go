@@ -38,7 +38,15 @@ func (f Factory) variable(name string) string {
 	return value
 }
 
-// ReadEnvironment fills in the flags that are not set. Call it before [BMCFlags.Validate].
+// ValidateWithEnvironment is [BMCFlags.Validate] after [BMCFlags.ReadEnvironment].
+func (f *BMCFlags) ValidateWithEnvironment(factory Factory, cmd *cobra.Command) error {
+	if err := f.ReadEnvironment(factory, cmd); err != nil {
+		return err
+	}
+	return f.Validate(factory, cmd)
+}
+
+// ReadEnvironment fills in the flags that are not set.
 func (f *BMCFlags) ReadEnvironment(factory Factory, cmd *cobra.Command) (err error) {
 	url := factory.urlFromEnvironment(cmd)
 	if url == "" {

@@ -2,7 +2,9 @@ package cmdutil
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net/http"
 
 	"github.com/spf13/cobra"
 
@@ -72,12 +74,23 @@ func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connect
 	return f.finder, nil
 }
 
-// namesServerAndLogin reports whether the flags would do without a kubeconfig. f may be nil.
-func (f *BMCFlags) namesServerAndLogin() bool { return f != nil && f.URL != "" && f.Login.IsSet() }
+// namesServerAndLogin reports whether the flags would do without a kubeconfig.
+func (f *BMCFlags) namesServerAndLogin() bool { return f.URL != "" && f.Login.IsSet() }
 
 // WarnOfOtherCluster is for a command that has failed or found nothing, perhaps because the user forgot the kubeconfig.
 func (f *BMCFlags) WarnOfOtherCluster(cmd *cobra.Command, c *Connection) {
 	if f.namesServerAndLogin() && c.Client != nil && !f.finder.HasMatch() {
 		Warn(cmd, fmt.Sprintf("VMs are selected in cluster %s; if that is not the server's, set $%s instead of --bmc-url", &c.Cluster, URLVariable))
 	}
+}
+
+// explain traces a command's error back to its flags and variables, where they are the cause.
+func (f *BMCFlags) explain(err error) error {
+	if errors.Is(err, bmcaccess.ErrNoNamespace) {
+		return UsageError(err)
+	}
+	if f.Login.usesVariable && bmc.HasStatus(err, http.StatusUnauthorized) {
+		return fmt.Errorf("%w (the password came from $%s)", err, PasswordVariable)
+	}
+	return err
 }

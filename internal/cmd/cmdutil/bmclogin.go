@@ -24,6 +24,8 @@ type LoginFlags struct {
 	// login has no password if it must be asked for.
 	login bmc.Login
 	token string
+	// usesVariable is true if the password is that of [PasswordVariable].
+	usesVariable bool
 }
 
 func (f *LoginFlags) addTo(cmd *cobra.Command) {
@@ -80,6 +82,7 @@ func (f *LoginFlags) loadPassword(factory Factory, in io.Reader) (err error) {
 		return nil
 	}
 	f.login.Password, _ = factory.Env(PasswordVariable)
+	f.usesVariable = f.login.Password != ""
 	if _, canPrompt := TerminalOf(in); f.login.Password == "" && !canPrompt {
 		return errors.New("without a terminal, the password must be in --password-file or $" + PasswordVariable)
 	}

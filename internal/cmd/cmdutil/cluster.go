@@ -52,8 +52,9 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 			if err != nil {
 				return err
 			}
-			if err = command.run(ctx, cmd, connection, args); err != nil {
+			if err = command.run(ctx, cmd, connection, args); err != nil && command.BMC != nil {
 				command.BMC.WarnOfOtherCluster(cmd, connection)
+				return command.BMC.explain(err)
 			}
 			return err
 		})

@@ -37,9 +37,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Long: "Attaches the terminal to a serial console through the Redfish service. Ctrl-] detaches.\n" +
 			"A --selector must match one VM. SYSTEM is a BMC address, or a system ID together with --bmc-url.\n" +
 			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.\n\n" + cmdutil.BMCHelp,
-		Example: cmdutil.Example("console vm/node-0 -n cp1",
-			"console cp1.node-0 --url https://bmc.example.com --username admin --ca-file bmc.crt",
-			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.node-0 --token-file token"),
+		Example: cmdutil.Example("console vm/vm-1 -n cp1",
+			"console cp1.vm-1 --url https://bmc.example.com --username admin --ca-file bmc.crt",
+			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.vm-1 --token-file token"),
 		Args:              f.validate,
 		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
 	}

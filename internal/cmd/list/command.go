@@ -36,7 +36,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			if f.vms, err = cmdutil.ParseVMs(cmd, nil); err != nil {
 				return err
 			}
-			return cmp.Or(f.bmc.ReadEnvironment(factory, cmd), f.bmc.Validate(factory, cmd))
+			return f.bmc.ValidateWithEnvironment(factory, cmd)
 		},
 	}
 	f.scope = cmdutil.AddScopeFlags(cmd)

@@ -29,7 +29,7 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 		Short:   "Check whether nodes can be drained now",
 		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
 			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
-		Example: cmdutil.Example("check-drain host-1", "check-drain node/host-1 node/host-4 -o json"),
+		Example: cmdutil.Example("check-drain node-1", "check-drain node/node-1 node/node-4 -o json"),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if cmd.CalledAs() == "drain" && !check { // success would suggest that the nodes are empty
 				return errors.New("use maintain to drain nodes, or check-drain to see whether that is safe")

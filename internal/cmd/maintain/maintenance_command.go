@@ -32,7 +32,7 @@ func NewMaintainCommand(factory cmdutil.Factory) *cobra.Command {
 		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
 			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
 			"With --name and --follow but no nodes, follows an existing HostMaintenance.",
-		Example: cmdutil.Example("maintain host-1 host-2 --follow", "maintain -l rack=a --hold reboot --on-failure skip --dry-run"),
+		Example: cmdutil.Example("maintain node-1 node-2 --follow", "maintain -l rack=a --hold reboot --on-failure skip --dry-run"),
 		Args:    func(_ *cobra.Command, args []string) error { return o.complete(args) },
 	}
 	o.addFlags(cmd)

@@ -28,7 +28,7 @@ func NewOverrideCommand(factory cmdutil.Factory) *cobra.Command {
 			"Without a node it applies to all nodes, as for an upgrade, and a member still waits while another one restarts. With a node nothing waits.\n" +
 			"The override is an annotation on the nodes, and each eviction that needs it is logged and recorded as an Event.",
 		Example: cmdutil.Example("override --control-plane cp1/prod --reason 'cluster upgrade' --for 8h", "override --control-plane cp1/prod --remove",
-			"override host-1 --control-plane cp1/prod --reason 'kernel update' --for 2h", "override host-1 --remove"),
+			"override node-1 --control-plane cp1/prod --reason 'kernel update' --for 2h", "override node-1 --remove"),
 		Args: f.validate,
 	}, cmdutil.Always, f.run)
 	flags := cmd.Flags()

@@ -22,7 +22,7 @@ func NewReleaseCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "release [NODE]",
 		Short:   "Release a drained node so that maintenance continues",
-		Example: cmdutil.Example("release host-1"),
+		Example: cmdutil.Example("release node-1"),
 		Args:    cobra.MaximumNArgs(1),
 	}
 	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {

@@ -31,7 +31,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 			"Fails if the image cannot boot with a VM's firmware, or the firmware passes over it.\n" +
 			"Changes nothing if a VM is on (see --restart) or its disks may hold data (see --reinstall).\n" +
 			"Ctrl-C cancels the boot. --timeout ends only the wait, unless a file is still being uploaded.\n\n" + selectionHelp,
-		Example: cmdutil.Example("boot vm/node-0 -n cp1 --iso ./agent.iso", "boot -l role=worker -n cp1 --iso ./agent.iso",
+		Example: cmdutil.Example("boot vm/vm-1 -n cp1 --iso ./agent.iso", "boot -l role=worker -n cp1 --iso ./agent.iso",
 			"boot prod -n cp1 --iso http://images.example.com/agent.iso"),
 		Args: func(cmd *cobra.Command, args []string) error {
 			return cmp.Or(f.validate(cmd, args), f.image.validate(factory, cmd))

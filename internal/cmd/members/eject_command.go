@@ -18,7 +18,7 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:     "eject NAME|vm/NAME...",
 		Short:   "Eject the image from VMs or a control plane",
 		Long:    "Uses Redfish to eject the image from each VM, which frees its volume.\n\n" + selectionHelp,
-		Example: cmdutil.Example("eject vm/node-0 -n cp1", "eject prod -n cp1"),
+		Example: cmdutil.Example("eject vm/vm-1 -n cp1", "eject prod -n cp1"),
 		Args:    f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)

@@ -41,7 +41,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
 			"It changes nothing if that would break quorum or lose a disk (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
-		Example: cmdutil.Example("power on vm/node-0 -n cp1", "power restart -l role=worker -n cp1 --all",
+		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
 		Args:       f.validate,

@@ -69,7 +69,10 @@ func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
 	case f.vms.IsSet() && cmd.Flags().Changed("member"):
 		return errors.New("--member applies only to a control plane")
 	}
-	return cmp.Or(validateMemberFlag(cmd, f.members), f.bmc.ReadEnvironment(f.factory, cmd), f.bmc.Validate(f.factory, cmd))
+	if err := validateMemberFlag(cmd, f.members); err != nil {
+		return err
+	}
+	return f.bmc.ValidateWithEnvironment(f.factory, cmd)
 }
 
 // withTargets is [cmdutil.Factory.WithCluster] for a command that works on the selected VMs.

@@ -1,7 +1,6 @@
 package webui
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,7 +38,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Open the web UI, logged in",
 		Long: "Forwards a local port to the web UI, and opens it in $BROWSER or the default browser. Ctrl-C logs out.\n" +
 			"The link logs in once, within two minutes.\n\n" + cmdutil.BMCHelp,
-		Example:           cmdutil.Example("ui", "ui vm/node-0 -n cp1", "ui --no-browser --port 9000"),
+		Example:           cmdutil.Example("ui", "ui vm/vm-1 -n cp1", "ui --no-browser --port 9000"),
 		SuggestFor:        []string{"vnc", "web", "dashboard", "open"},
 		Args:              f.validate,
 		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
@@ -64,7 +63,7 @@ func (f *uiFlags) validate(cmd *cobra.Command, args []string) error {
 		}
 		f.vms.Names = []string{name}
 	}
-	return cmp.Or(f.bmc.ReadEnvironment(f.factory, cmd), f.bmc.Validate(f.factory, cmd))
+	return f.bmc.ValidateWithEnvironment(f.factory, cmd)
 }
 
 func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
