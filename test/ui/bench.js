@@ -4,9 +4,11 @@ import { launchBrowser, logIn, newContext } from './browser.js';
 import { runServer, virtualMachine } from './server.js';
 
 const systems = 10_000;
-const runs = 5;
+/** These fill one page, so the baseline paints as many rows. */
+const baselineSystems = 50;
+const runs = 9;
 const idleSeconds = 70;
-const limits = { usableMs: 750, firstLoadBytes: 150_000 };
+const limits = { ratio: 2.5, firstLoadBytes: 150_000 };
 
 /** Nine in ten systems belong to a control plane of three. */
 const fleet = Array.from({ length: systems }, (_, i) => {
@@ -26,12 +28,18 @@ function recordStages() {
   });
 }
 
-/** Loads the list with an empty browser cache. @param {import('playwright-core').Page} page @param {string} url */
-async function measure(page, url) {
+/**
+ * Loads the list with an empty browser cache.
+ * @param {import('playwright-core').Page} page @param {string} url @param {number} count
+ */
+async function measure(page, url, count) {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Network.clearBrowserCache');
+  await devtools.detach();
   await page.goto('about:blank');
-  await page.goto(url);
+  await page.goto(`${url}/ui/`);
   await page.waitForFunction(() => 'stages' in window && 'media' in Object(window.stages), null, { polling: 200 });
-  await page.getByText('10,000 systems').waitFor();
+  await page.getByText(`${count.toLocaleString('en')} systems`).waitFor();
   return page.evaluate(async () => {
     const input = /** @type {HTMLInputElement} */ (document.querySelector('input'));
     const started = performance.now();
@@ -52,40 +60,59 @@ async function countIdleRequests(page) {
   return requests;
 }
 
-const [server, browser] = await Promise.all([runServer({ fleet }), launchBrowser()]);
-try {
+/** Returns a page that is logged in, and the gzipped size of each file of the UI that it has loaded. @param {string} url */
+async function openPage(url) {
   const page = await (await newContext(browser)).newPage();
   /** @type {Promise<number>[]} */
   const sizes = [];
   page.on('response', (response) => {
     if (response.url().includes('/ui/')) sizes.push(response.body().then((body) => gzipSync(body).length));
   });
-  await page.goto(`${server.url}/ui/#/systems/none`); // not the list, so that the first run finds the server's cache cold
+  await page.goto(`${url}/ui/#/systems/none`); // not the list, so that the first run finds the server's cache cold
   await logIn(page, 'admin');
   await page.getByText('System not found').waitFor();
   page.removeAllListeners('response');
-  const bytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size);
-
-  const devtools = await page.context().newCDPSession(page);
   await page.addInitScript(recordStages);
+  return { page, sizes: await Promise.all(sizes) };
+}
+
+/** @param {string} label @param {number} value @param {number} limit */
+function check(label, value, limit) {
+  const isWithin = value <= limit;
+  console.log(`${label}: ${value}, ${isWithin ? 'within' : 'BEYOND'} the limit of ${limit}`);
+  if (!isWithin) process.exitCode = 1;
+}
+
+const median = (/** @type {number[]} */ values) => values.toSorted((a, b) => a - b)[values.length >> 1];
+
+const [server, baselineServer, browser] = await Promise.all([
+  runServer({ fleet }),
+  runServer({ fleet: fleet.slice(-baselineSystems) }),
+  launchBrowser(),
+]);
+try {
+  const { page, sizes } = await openPage(server.url);
+  const baselinePage = (await openPage(baselineServer.url)).page;
   const results = [];
   for (let run = 0; run < runs; run++) {
-    await devtools.send('Network.clearBrowserCache');
-    results.push(await measure(page, `${server.url}/ui/`));
+    const baseline = (await measure(baselinePage, baselineServer.url, baselineSystems)).rows;
+    results.push({ baseline, ...(await measure(page, server.url, systems)) });
   }
-  const median = (/** @type {number[]} */ values) => values.toSorted((a, b) => a - b)[values.length >> 1];
-  const stages = { rows: 'first rows; all systems searchable', media: 'complete, with media', search: 'one search' };
+  const stages = {
+    baseline: `baseline, ${baselineSystems} systems`,
+    rows: 'first rows; all systems searchable',
+    media: 'complete, with media',
+    search: 'one search',
+  };
   for (const [stage, label] of Object.entries(stages)) {
     const times = results.map((result) => Math.round(result[stage]));
     console.log(`${label}: median ${median(times)} ms, runs ${times.join(' ')}`);
   }
-  console.log(`first load: ${bytes} bytes gzipped, in ${sizes.length} files`);
-  const idleRequests = await countIdleRequests(page);
-  console.log(`requests in ${idleSeconds} s without a change: ${idleRequests}`);
-  const isFast = median(results.map(({ rows }) => rows)) <= limits.usableMs;
-  const isWithin = isFast && bytes <= limits.firstLoadBytes && idleRequests === 0;
-  console.log(`${isWithin ? 'within' : 'BEYOND'} the limits: ${limits.usableMs} ms, ${limits.firstLoadBytes} bytes`);
-  if (!isWithin) process.exitCode = 1;
+  const ratio = median(results.map(({ rows, baseline }) => rows / baseline));
+  const bytes = sizes.reduce((sum, size) => sum + size);
+  check('first rows, relative to the baseline', Number(ratio.toFixed(2)), limits.ratio);
+  check(`gzipped bytes of the first load, in ${sizes.length} files`, bytes, limits.firstLoadBytes);
+  check(`requests in ${idleSeconds} s without a change`, await countIdleRequests(page), 0);
 } finally {
-  await Promise.all([browser.close(), server.stop()]);
+  await Promise.all([browser.close(), server.stop(), baselineServer.stop()]);
 }
