@@ -123,7 +123,7 @@ describe('control planes', { concurrency: 2 }, () => {
   test('members that can each be spared get a warning together', async (t) => {
     await healthy('sum', 3);
     const page = await openPage(t, server, { user: 'operator', route: '#/?q=sum' });
-    await page.getByText('Quorum held, 3 of 3 healthy').waitFor();
+    await page.getByText('Has quorum, 3 of 3 healthy').waitFor();
     const refused = await server.command(['power', 'off', 'vm/sum-0', 'vm/sum-1']);
     assert.match(refused.output, /no quorum without these members.*--accept-risk QuorumLoss/);
     await box(page, 'cp1/sum').check();
@@ -143,7 +143,7 @@ describe('control planes', { concurrency: 2 }, () => {
   test('a maintenance is shown on both pages', async (t) => {
     const text = 'Node <b>host-1</b> is being drained.';
     const page = await openPage(t, server, { user: 'viewer', route: '#/?q=drain' });
-    await page.getByText('Quorum held, 3 of 3 healthy').waitFor();
+    await page.getByText('Has quorum, 3 of 3 healthy').waitFor();
     // The simulator runs no controller, so the test writes its report.
     const uri = '/apis/kubevirt.io/v1/namespaces/cp1/virtualmachines/drain-1';
     const vm = (await server.kubernetes('GET', uri)).metadata.uid;

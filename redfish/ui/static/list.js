@@ -68,7 +68,7 @@ export function showList(main, stream, signal) {
 
 /** Returns the search field, which the key "/" focuses. @param {string} value @param {AbortSignal} signal */
 function searchInput(value, signal) {
-  const placeholder = 'Search name, control plane, node, address or state';
+  const placeholder = 'Search name, node, address or state';
   const input = el('input', { type: 'search', class: 'search', 'aria-label': 'Search systems', placeholder, value });
   /** @param {KeyboardEvent} event */
   function focusOnSlash(event) {

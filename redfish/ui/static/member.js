@@ -18,7 +18,7 @@ const phaseTones = {
   Lost: 'error',
 };
 const quorumStates = {
-  Held: ['Quorum held', 'ok'],
+  Held: ['Has quorum', 'ok'],
   Lost: ['Quorum lost', 'error'],
   NotEstablished: ['No quorum yet', ''],
   Unknown: ['Quorum unknown', 'warning'],
