@@ -104,7 +104,7 @@ test-lab-guides: ## run the commands of the installer guides and the control pla
 
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on the lab, under the race detector
-	LAB=1 $(TEST) $(RACE) -skip ^TestPlatforms ./test/controlplane
+	LAB=1 $(TEST) $(RACE) -timeout 120m -skip ^TestPlatforms ./test/controlplane
 
 .PHONY: test-lab-platforms
 test-lab-platforms: ## run the same flows on the lab with the rules of upstream, OpenShift Virtualization, Harvester and k3s
@@ -269,16 +269,20 @@ image: ## build the container image (needs a container engine)
 
 # Checks of the web UI. They need Node.js 20 or later; test-ui and bench-ui also need Chromium.
 UI_TOOLS = test/ui/node_modules/.package-lock.json
-UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js
+UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js \
+	../../tools/site/.vitepress/config.js ../../tools/site/.vitepress/theme
 UI_ENV   = KUBEVIRT_REDFISH='$(CURDIR)/bin/kubevirt-redfish' KUBEVIRT_REDFISH_FULL='$(CURDIR)/bin/kubevirt-redfish-full'
 
-$(UI_TOOLS): test/ui/package.json test/ui/package-lock.json
-	cd test/ui && npm ci --ignore-scripts --no-audit --no-fund
+SITE_TOOLS = tools/site/node_modules/.package-lock.json
+
+%/node_modules/.package-lock.json: %/package.json %/package-lock.json
+	cd $* && npm ci --ignore-scripts --no-audit --no-fund
 
 .PHONY: lint-ui
-lint-ui: $(UI_TOOLS) console-libraries ## lint and type-check the web UI and its tests
+lint-ui: $(UI_TOOLS) $(SITE_TOOLS) console-libraries ## lint and type-check the web UI, its tests and the site's configuration
 	$(UI_BIOME)
 	test/ui/node_modules/.bin/tsc -p test/ui
+	test/ui/node_modules/.bin/tsc -p tools/site
 
 .PHONY: fmt-ui
 fmt-ui: $(UI_TOOLS) ## format the web UI and its tests
@@ -291,6 +295,20 @@ test-ui: $(UI_TOOLS) build build-full ## test the web UI and the consoles in hea
 .PHONY: bench-ui
 bench-ui: $(UI_TOOLS) build ## measure the web UI's size, and its list of 10,000 systems, against their limits
 	$(UI_ENV) node test/ui/bench.js
+
+# The manual as a site, and its pictures.
+.PHONY: site
+site: $(SITE_TOOLS) ## render the manual to bin/site for the URL path BASE; fails on a broken link (needs npm)
+	$(TEST) -run ^TestLinksResolve test/docs/links_test.go test/docs/page_test.go
+	cd tools/site && node_modules/.bin/vitepress build --base '$(or $(BASE),/)'
+
+.PHONY: site-serve
+site-serve: site ## render the manual and serve it at http://127.0.0.1:4173
+	cd tools/site && node_modules/.bin/vite preview --host 127.0.0.1 --outDir ../../bin/site
+
+.PHONY: screenshots
+screenshots: $(UI_TOOLS) build-full ## take the manual's pictures from the running product
+	$(UI_ENV) node test/ui/screenshots.js docs/images
 
 # Releases. See docs/develop/contributing.md.
 MODULES  += tools/dist

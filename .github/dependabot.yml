@@ -18,7 +18,7 @@ updates:
         patterns: ["*"]
 
   - package-ecosystem: npm
-    directories: [/tools/ui, /test/ui]
+    directories: [/tools/site, /tools/ui, /test/ui]
     schedule:
       interval: weekly
     groups:
