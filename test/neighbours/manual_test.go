@@ -42,9 +42,9 @@ func (c *cluster) replace(text, old, replacement string) string {
 func (c *cluster) tutorialVM(name string) string {
 	c.Helper()
 	vm := c.between(c.read("docs/tutorials/install-a-vm.md"), "<<'END'\n", "END\n")
-	vm = c.replace(vm, "{name: node-1}", `{name: node-1, labels: {redfish-enabled: "true"}}`)
+	vm = c.replace(vm, "{name: vm-1}", `{name: vm-1, labels: {redfish-enabled: "true"}}`)
 	vm = c.replace(vm, "Halted", "Always")
-	return c.replace(vm, "node-1", name)
+	return c.replace(vm, "vm-1", name)
 }
 
 func vmObject(namespace, name string) object {

@@ -30,7 +30,7 @@ var oneInstallation = []string{"boot installer bios", "installed", "boot system 
 const followLoginLink = `
 read -r link < <(kubevirt-redfish ui --no-browser)
 token=$(curl -sSf --noproxy '*' -X POST -H "X-Login-Code: ${link#*#}" "$link" | grep -oP '"token":"\K[^"]+')
-curl -sSf --noproxy '*' -H "X-Auth-Token: $token" "${link%/login*}/redfish/v1/Systems/demo.node-1" | grep -o '"PowerState":"\w*"'
+curl -sSf --noproxy '*' -H "X-Auth-Token: $token" "${link%/login*}/redfish/v1/Systems/demo.vm-1" | grep -o '"PowerState":"\w*"'
 `
 
 const searchReport = `
@@ -49,11 +49,11 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 		run(t, helmPath, "uninstall", tutorialRelease, "-n", tutorialRelease, "--ignore-not-found", "--wait")
 		kubectl(t, "delete", "namespace", tutorialNamespace, tutorialRelease, "--ignore-not-found", "--timeout", timeout.String())
 	})
-	installed := &vm{t, c, tutorialNamespace, "node-1"}
+	installed := &vm{t, c, tutorialNamespace, "vm-1"}
 	runTutorial(t, helmPath, installed)
 	installed.awaitAgent("system")
 	require.Equal(t, oneInstallation, installed.bootLog())
-	require.Regexp(t, `(?m)^node-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
+	require.Regexp(t, `(?m)^vm-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
 
 	t.Run("ui logs in through a forwarded port", func(t *testing.T) {
 		tutorial.Shell{Dir: t.TempDir()}.Run(t, tutorial.Step{Script: followLoginLink, Output: "...\n\"PowerState\":\"On\"\n"})
