@@ -46,10 +46,10 @@ func (r *reader) standIn(t *testing.T, command string) {
 		r.startTarget(t, "prod/auth/kubeconfig")
 	case "oc apply -f prod.yaml":
 		r.applyClusterInstance(t)
-	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=.":
-		r.startTarget(t, "kubeconfig")
+	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=prod/auth":
+		r.startTarget(t, "prod/auth/kubeconfig")
 	case "oc adm node-image create":
-		require.Contains(t, r.read(t, "nodes-config.yaml"), `hostname: "node-1"`)
+		require.Contains(t, r.read(t, "nodes-config.yaml"), `hostname: "vm-1"`)
 	case "oc apply -f host.yaml":
 		require.Regexp(t, `kind: BareMetalHost\nmetadata:\n  name: "prod-0"\n  namespace: "openshift-machine-api"`, r.read(t, "host.yaml"))
 	case "oc apply -f hosts.yaml":

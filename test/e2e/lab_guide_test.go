@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
 const (
@@ -33,11 +34,15 @@ var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
 // the source of images, and the test stands in for the other programs.
 func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	prepareForGuides(t)
-	for page, further := range map[string][]string{"agent.md": nil, "ipi.md": {"openshift.md"}, "ztp.md": {"hosted.md", "metal3.md"}} {
+	prepare, finish, later := splitAtSection(t, "openshift.md", "Finish the installation")
+	for page, further := range map[string]string{"agent.md": "", "ipi.md": later, "ztp.md": readGuide(t, "hosted.md") + readGuide(t, "metal3.md")} {
 		t.Run(page, func(t *testing.T) {
 			r := newReader(t)
-			_, steps, _ := strings.Cut(readGuide(t, page), "\n## Install\n")
-			steps, rest, _ := strings.Cut(steps, "\n## ")
+			_, install, rest := splitAtSection(t, page, "Install")
+			steps := prepare + install + finish
+			if page != "agent.md" {
+				steps = withFlagsForIronic(t, steps)
+			}
 			require.NotContains(t, r.follow(t, steps), "kubevirt-redfish: warning")
 			r.requireInstalled(t)
 
@@ -46,11 +51,25 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 			if strings.Contains(rest, "--reinstall --restart") {
 				r.finishReinstallation(t)
 			}
-			for _, page := range further {
-				r.follow(t, readGuide(t, page))
-			}
+			r.follow(t, further)
 		})
 	}
+}
+
+func splitAtSection(t *testing.T, page, heading string) (before, section, after string) {
+	t.Helper()
+	before, section, found := strings.Cut(readGuide(t, page), "\n## "+heading+"\n")
+	require.True(t, found, "%s has no section %q", page, heading)
+	section, after, _ = strings.Cut(section, "\n## ")
+	return before, section, after
+}
+
+// withFlagsForIronic adds to helm install what the text asks for.
+func withFlagsForIronic(t *testing.T, text string) string {
+	t.Helper()
+	flags := regexp.MustCompile("For IPI and ZTP, add `(.*?)`").FindStringSubmatch(text)
+	require.NotNil(t, flags)
+	return strings.Replace(text, "\nhelm install ", "\nhelm install "+flags[1]+" ", 1)
 }
 
 func prepareForGuides(t *testing.T) {
@@ -129,26 +148,41 @@ func removeInstallation(t *testing.T) {
 	kubectl(t, append([]string{"delete", "nodes", "--ignore-not-found"}, guideMembers...)...)
 }
 
-// follow runs every shell command in text, and returns the standard error of ours.
-func (r *reader) follow(t *testing.T, text string) (stderr string) {
+// follow runs every shell command in text, compares the output that it shows, and returns the output of our commands.
+func (r *reader) follow(t *testing.T, text string) (all string) {
 	t.Helper()
-	script := strings.ReplaceAll(strings.Join(codeBlocks(text, "sh"), ""), "\\\n", "")
+	if len(codeBlocks(text, "sh")) == 0 {
+		return ""
+	}
+	for _, step := range tutorial.Parse(t, t.Name(), text) {
+		output := r.runWithStandIns(t, step.Script)
+		if step.Output != "" && !step.Matches(output) {
+			t.Errorf("the page shows:\n%s\nbut the output is:\n%s", step.Output, output)
+		}
+		all += output
+	}
+	return all
+}
+
+func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
+	t.Helper()
+	script = strings.ReplaceAll(script, "\\\n", "")
 	// The lab's CDI takes no uploads, so createAgentImage serves the ISO. test/real covers the upload.
 	script = strings.ReplaceAll(script, "--iso ./prod/", "--iso http://images.example.com/")
 	for line := range strings.Lines(script) {
 		words := strings.Fields(line)
 		command := strings.Join(words, " ")
 		t.Log(command)
-		if !slices.Contains([]string{"helm", "kubectl", "kubevirt-redfish"}, words[0]) {
+		if !slices.Contains([]string{"helm", "kubectl", "kubevirt-redfish", "mkdir"}, words[0]) {
 			r.standIn(t, command)
 			continue
 		}
-		stderr += r.run(t, line)
+		output += r.run(t, "exec >&2; "+line)
 		if strings.HasPrefix(command, "helm install ") {
 			startInstallation(t)
 		}
 	}
-	return stderr
+	return output
 }
 
 // run requires a shell command to succeed, and returns its standard error.
@@ -247,7 +281,7 @@ func (r *reader) createWorker(t *testing.T) {
 	t.Helper()
 	writeFile(t, filepath.Join(r.dir, "worker.yaml"), codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
 	r.run(t, "kubectl apply -f worker.yaml")
-	credentials := codeBlocks(readGuide(t, "../guides/users.md"), "sh")[0]
-	r.run(t, strings.ReplaceAll(credentials, "node-0", "node-1"))
+	_, credentials, _ := splitAtSection(t, "../guides/users.md", "Give a VM its own password")
+	r.run(t, codeBlocks(credentials, "sh")[0])
 	require.Empty(t, r.run(t, "kubevirt-redfish snippets agent -n cp1 -l role=worker --bmc-url https://"+guideHost+" --insecure"))
 }
