@@ -29,12 +29,9 @@ func TestExamples(t *testing.T) {
 
 	t.Run("the banner's commands run without a warning", func(t *testing.T) { startServer(t, binary).followBanner(t) })
 
-	t.Run("a simulated VM installs from an ISO", func(t *testing.T) {
+	t.Run("guides", func(t *testing.T) {
 		t.Parallel()
-		script := codeBlocks(readSection(t, "docs/reference/simulator.md", "Install a VM from an ISO"), "sh")[0]
-		s := startServer(t, binary)
-		require.Regexp(t, `^(20\d\n){3}$`, s.runScript(t, script))
-		s.awaitOutput(t, `(?s)(from=kubevirt-redfish-cd .*installed=root .*from=root )`)
+		followSimulatedGuides(t, binary)
 	})
 
 	t.Run("configurations are valid", func(t *testing.T) {
@@ -78,14 +75,22 @@ func checkConfiguration(t *testing.T, binary, example string) {
 	run(t, exec.CommandContext(t.Context(), binary, "config", "check", file))
 }
 
+// skipWithout keeps make test from needing more than Go.
+func skipWithout(t *testing.T, tools ...string) {
+	t.Helper()
+	for _, tool := range tools {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skip("the example needs " + tool)
+		}
+	}
+}
+
 // server is a running "make run". Its home directory and its output are in dir.
 type server struct{ dir string }
 
 // startServer runs the binary with the arguments that the Makefile gives it, on free ports.
-func startServer(t *testing.T, binary string) server {
-	if _, err := exec.LookPath("curl"); err != nil {
-		t.Skip("the example needs curl")
-	}
+func startServer(t *testing.T, binary string, extraArgs ...string) server {
+	skipWithout(t, "curl")
 	recipe := findAll(`(?m)^run:.*\n\tbin/kubevirt-redfish (.*) \$\(ARGS\)`, readFile(t, "Makefile"))
 	require.Len(t, recipe, 1)
 	s := server{dir: t.TempDir()}
@@ -93,7 +98,8 @@ func startServer(t *testing.T, binary string) server {
 	require.NoError(t, err)
 	require.NoError(t, os.Mkdir(s.dir+"/bin", 0o700))
 	require.NoError(t, os.Symlink(binary, s.dir+"/bin/kubevirt-redfish"))
-	cmd := s.command(t, "bin/kubevirt-redfish", strings.Fields(recipe[0]+" --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")...)
+	args := strings.Fields(recipe[0] + " --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")
+	cmd := s.command(t, "bin/kubevirt-redfish", append(args, extraArgs...)...)
 	cmd.Stdout, cmd.Stderr = output, output
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() {
