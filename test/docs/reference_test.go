@@ -60,13 +60,21 @@ func readSchema(t *testing.T) schema {
 	return config
 }
 
-// renderReference returns one table per top-level key.
+// renderReference returns one table per top-level key, and a list of the ignored keys.
 func renderReference(t *testing.T, config schema) string {
 	var out strings.Builder
+	var ignored []string
 	var writeRows func(prefix, key string, parent schema)
 	writeRows = func(prefix, key string, parent schema) {
 		name, property := prefix+key, config.resolve(parent.Properties[key])
 		require.NotEmpty(t, property.Description, "%s has no description in the schema", name)
+		if strings.HasPrefix(property.Description, "Ignored.") {
+			ignored = append(ignored, "`"+name+"`")
+			return
+		}
+		if prefix == "" {
+			fmt.Fprintf(&out, "\n### %s\n\n| Key | Type | Default | Description |\n| --- | --- | --- | --- |\n", key)
+		}
 		fmt.Fprintf(&out, "| `%s` | %s | %s | %s |\n", name, property.typeName(), parent.defaultOf(key), property.Description)
 		if property.Items != nil {
 			name, property = name+"[]", *property.Items
@@ -76,9 +84,9 @@ func renderReference(t *testing.T, config schema) string {
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(config.Properties)) {
-		fmt.Fprintf(&out, "\n### %s\n\n| Key | Type | Default | Description |\n| --- | --- | --- | --- |\n", key)
 		writeRows("", key, config)
 	}
+	fmt.Fprintf(&out, "\n### Ignored keys\n\nLegacy files may have these keys, which have no effect: %s.\n", strings.Join(ignored, ", "))
 	return out.String() + "\n"
 }
 

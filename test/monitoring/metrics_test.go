@@ -99,7 +99,7 @@ func TestRulesAndDashboardUseOnlyExportedMetrics(t *testing.T) {
 	}
 
 	t.Run("all metrics are documented", func(t *testing.T) {
-		documented := findAll("`(kubevirt_redfish_\\w+)`", readFile(t, "../../docs/guides/monitor.md"))
+		documented := findAll("`(kubevirt_redfish_\\w+)`", readFile(t, "../../docs/reference/metrics.md"))
 		for _, name := range findAll(`# TYPE (kubevirt_redfish_\w+)`, both) {
 			require.Contains(t, documented, name)
 		}

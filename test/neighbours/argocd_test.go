@@ -18,7 +18,7 @@ func (a *argoCD) followRecipe() {
 	const example = "manifests/examples/gitops/argocd.yaml"
 	a.commit()
 	a.write(example, a.replace(a.read(example), "https://git.example.com/site.git", a.repoURL))
-	recipe := a.between(a.read("docs/guides/back-up.md"), "\n### Argo CD\n", "\n### ")
+	recipe := a.between(a.read("docs/guides/gitops.md"), "\n## Argo CD\n", "\n## ")
 	a.run("sh", "-ec", a.between(recipe, "```sh\n", "```"))
 	a.waitSynced()
 }
@@ -27,7 +27,7 @@ func (a *argoCD) followRecipe() {
 // because it reports overrides and media from annotations.
 type change struct{ method, path, body, field, want string }
 
-// everyWrite returns changes that together write the fields that docs/guides/back-up.md lists. They start from a running VM.
+// everyWrite returns changes that together write the fields that docs/reference/restores.md lists. They start from a running VM.
 func everyWrite(image string) []change {
 	const (
 		post, patch = http.MethodPost, http.MethodPatch

@@ -22,7 +22,7 @@ const (
 
 func TestTraefikServesTheIngressWithTheManualsRecipe(t *testing.T) {
 	c := newCluster(t)
-	recipe := c.between(c.read("docs/guides/install.md"), "\n### Traefik\n", "\n## ")
+	recipe := c.between(c.read("docs/guides/expose.md"), "\n### Traefik\n", "\n## ")
 	c.startTraefik()
 	b := c.install("ingress", c.between(recipe, "```yaml\n", "```")+"console: {enabled: true}")
 	c.run("bash", "-euo", "pipefail", "-c", c.between(recipe, "```sh\n", "```"))
