@@ -8,7 +8,7 @@ RUN tools/ui/install.sh
 
 FROM docker.io/library/golang:1.26 AS build
 ARG VERSION=unknown
-# The version of Go's FIPS 140-3 module; see docs/guides/expose.md.
+# The version of Go's FIPS 140-3 module; see docs/reference/tls.md.
 ARG GOFIPS140=off
 WORKDIR /src
 COPY go.mod go.sum go.work ./

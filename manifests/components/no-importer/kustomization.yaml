@@ -1,5 +1,5 @@
 # Turns the built-in importer off, so that the server cannot create or delete pods and PVCs. List this directory under
-# components in your overlay. See docs/reference/rbac.md.
+# components in your overlay. See docs/reference/chart.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

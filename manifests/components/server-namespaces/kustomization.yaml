@@ -1,5 +1,5 @@
 # Removes the server's access to VMs in all namespaces. List this directory last under components in your overlay, and apply
-# ../../rbac/bind-namespace.yaml in each namespace that the server serves. See docs/reference/rbac.md.
+# ../../rbac/bind-namespace.yaml in each namespace that the server serves. See docs/reference/chart.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

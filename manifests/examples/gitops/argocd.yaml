@@ -1,4 +1,4 @@
-# Argo CD settings for VMs with a BMC and for control planes. See docs/guides/back-up.md.
+# Argo CD settings for VMs with a BMC and for control planes. See docs/guides/gitops.md.
 # Set source and destination. Then apply on the server side, which keeps the other keys of argocd-cm:
 # kubectl apply --server-side --field-manager=kubevirt-redfish -f argocd.yaml
 apiVersion: argoproj.io/v1alpha1
