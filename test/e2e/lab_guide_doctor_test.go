@@ -19,7 +19,7 @@ var flagsForLabCDI = regexp.MustCompile("With CDI 1.66 or later, add `(.*?)`")
 
 func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 	prepareForGuides(t)
-	for _, page := range []string{"../../README.md", "../guides/install.md", "../tutorials/install-a-vm.md", "agent.md", "ipi.md", "ztp.md"} {
+	for _, page := range []string{"../../README.md", "../tutorials/install-a-vm.md", "agent.md", "ipi.md", "ztp.md"} {
 		t.Run(strings.TrimLeft(page, "./"), func(t *testing.T) {
 			r := newReader(t)
 			kubectl(t, "create", "namespace", guideNamespace)

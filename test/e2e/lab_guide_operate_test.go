@@ -1,0 +1,254 @@
+package e2e
+
+import (
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"fmt"
+	"maps"
+	"net"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
+)
+
+// generatedSecret matches a generated password or its hash.
+var generatedSecret = regexp.MustCompile(`(kvr_|\$generated\$)\w+`)
+
+var skipLogs = map[string]string{"kubectl logs": "the lab's kubelet serves no logs of the server"}
+
+// Each guide continues with the installation that the previous one has left. test/neighbours follows gitops.md.
+func TestLabGuidesOperateAnInstallation(t *testing.T) {
+	o := newOperatorDesk(t)
+	o.follow(t, tutorial.Guide{Path: "guides/install.md", Skip: map[string]string{"make push": "needs a registry"}})
+	require.Empty(t, installationProblems(t))
+	o.followExpose(t)
+	o.followUsers(t)
+	o.followTroubleshooting(t)
+	o.followMonitor(t)
+	o.followBackUp(t)
+	o.follow(t, tutorial.Guide{Path: "guides/harden.md"})
+	require.Empty(t, installationProblems(t))
+
+	instances := []string{"get", "vmi", "-n", guideNamespace, "-o", "jsonpath={.items[*].metadata.uid}"}
+	running := kubectl(t, instances...)
+	require.Len(t, strings.Fields(running), 1+len(guideMembers))
+	o.follow(t, tutorial.Guide{Path: "guides/upgrade.md"})
+	require.Equal(t, running, kubectl(t, instances...), "no VM has restarted")
+}
+
+func TestLabGuidesMigrateALegacyInstallation(t *testing.T) {
+	o := newOperatorDesk(t)
+	adapt := strings.NewReplacer("name: "+string(LegacyRole), "name: "+string(ShippedRole), "openshift-install", guideNamespace)
+	o.write(t, "legacy.yaml", adapt.Replace(documentedRole+"---\n"+documentedInstallation))
+	o.run(t, "kubectl create -f legacy.yaml; kubectl label vm vm-1 -n cp1 redfish-enabled=true")
+	o.follow(t, tutorial.Guide{Path: "guides/migrate.md"})
+	o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, markers.Product)+"/redfish/v1/Systems/cp1.vm-1")
+}
+
+func (o *operatorDesk) followExpose(t *testing.T) {
+	t.Helper()
+	certificate, key := pki.SelfSigned(t, &x509.Certificate{
+		Subject: pkix.Name{CommonName: guideHost}, DNSNames: []string{guideHost}, NotBefore: time.Now(), NotAfter: time.Now().AddDate(1, 0, 0),
+	})
+	o.write(t, "tls.key", string(key))
+	o.write(t, "tls.crt", string(certificate))
+	o.write(t, "ca.crt", string(certificate))
+	o.follow(t, tutorial.Guide{
+		Path: "guides/expose.md",
+		Skip: map[string]string{"ServersTransport": "test/neighbours runs Traefik"},
+		Before: map[string]func(){"export PASSWORD": func() {
+			o.write(t, "stored.crt", readSecret(t, markers.Product, "kubevirt-redfish-tls")["tls.crt"])
+			o.retry(t, "curl -f --cacert stored.crt https://"+guideHost+"/redfish")
+		}},
+	})
+	o.mergeValues(t, "tls: null") // the other guides use the generated certificate
+}
+
+func (o *operatorDesk) followUsers(t *testing.T) {
+	t.Helper()
+	useOwnHash := func() {
+		o.run(t, "kubevirt-redfish hash-password < password > hash")
+		o.write(t, "values.yaml", generatedSecret.ReplaceAllLiteralString(o.read(t, "values.yaml"), strings.TrimSpace(o.read(t, "hash"))))
+	}
+	o.follow(t, tutorial.Guide{Path: "guides/users.md", Before: map[string]func(){"upgrade": useOwnHash}})
+}
+
+func (o *operatorDesk) followTroubleshooting(t *testing.T) {
+	t.Helper()
+	o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled-")
+	applyFix := func() {
+		o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
+		o.asAdmin(t, "vm-1")
+	}
+	o.follow(t, tutorial.Guide{Path: "troubleshooting.md", Skip: skipLogs, Before: map[string]func(){"curl": applyFix}})
+}
+
+func (o *operatorDesk) followMonitor(t *testing.T) {
+	t.Helper()
+	o.retry(t, "kubectl get events -n cp1 | grep RedfishReset") // of the power-on in troubleshooting.md
+	forwardPort := func() { relay(t, "127.0.0.1:8080", o.server.PodIP+":8080") }
+	o.follow(t, tutorial.Guide{Path: "guides/monitor.md", Skip: skipLogs, Before: map[string]func(){"localhost:8080": forwardPort}})
+}
+
+// followBackUp loses the installation and the control plane's objects, and requires every login to come back.
+func (o *operatorDesk) followBackUp(t *testing.T) {
+	t.Helper()
+	o.run(t, `sed 's/name: demo/name: prod/' manifests/examples/lab.yaml | kubectl create -n cp1 -f -
+		kubectl wait vcp/prod -n cp1 --for=jsonpath='{.status.healthyMembers}'=3 --timeout=5m`)
+	secrets := func() []map[string]string {
+		return []map[string]string{
+			readSecret(t, markers.Product, "kubevirt-redfish-admin"),
+			readSecret(t, markers.Product, "kubevirt-redfish-tls"),
+			readSecret(t, guideNamespace, "prod-0-bmc"),
+		}
+	}
+	before := secrets()
+	o.follow(t, tutorial.Guide{
+		Path: "guides/back-up.md",
+		Skip: map[string]string{"velero ": "test/neighbours runs Velero"},
+		Before: map[string]func(){
+			"kubectl create namespace": func() {
+				o.run(t, "helm uninstall kubevirt-redfish -n kubevirt-redfish; kubectl delete namespace kubevirt-redfish")
+			},
+			"velero backup": func() { o.retry(t, "kubevirt-redfish power off prod -n cp1 --all") },
+			"velero restore": func() {
+				o.run(t, "kubectl delete vcp prod -n cp1 --cascade=orphan; kubectl delete secret,pdb -n cp1 -l vcp-cluster")
+			},
+			"power on prod": func() {
+				for _, name := range guideMembers {
+					o.asAdmin(t, name)
+				}
+			},
+		},
+	})
+	require.Equal(t, before, secrets())
+}
+
+// operatorDesk is a reader who keeps a values.yaml. It also does the work of the kubelet and of OpenShift's router.
+type operatorDesk struct {
+	*reader
+	shell tutorial.Shell
+	// These are nil while they do not run.
+	server, controller *localPod
+	router             net.Listener
+}
+
+func newOperatorDesk(t *testing.T) *operatorDesk {
+	t.Helper()
+	prepareForGuides(t)
+	r := newReader(t)
+	kubectl(t, "apply", "-f", "testdata/guide-operate.yaml")
+
+	// The reader's helm adds a flag that only install and upgrade accept.
+	plainHelm, err := helm.Path()
+	require.NoError(t, err)
+	r.run(t, fmt.Sprintf(`ln -sf %q "${PATH%%%%:*}/helm"`, plainHelm))
+	r.write(t, "values.yaml", "{}")
+	return &operatorDesk{reader: r, shell: tutorial.Shell{Dir: r.dir, Env: r.env, Variables: filepath.Join(t.TempDir(), "variables")}}
+}
+
+// follow runs a page under docs. Each command that reads values.yaml first gets the page's next block of values, and
+// the pods restart whenever Helm changes the installation.
+func (o *operatorDesk) follow(t *testing.T, g tutorial.Guide) {
+	t.Helper()
+	page := readGuide(t, "../"+g.Path)
+	values := slices.DeleteFunc(codeBlocks(page, "yaml"), func(block string) bool { return !strings.HasPrefix(block, "# values.yaml\n") })
+	hooks := map[string]func(){"": func() { o.start(t) }}
+	script := strings.Join(codeBlocks(page, "sh"), "")
+	for _, command := range regexp.MustCompile(`helm (install|upgrade|rollback|uninstall)`).FindAllString(script, -1) {
+		hooks[command] = func() { o.stop(t) }
+	}
+	if len(values) > 0 {
+		hooks["-f values.yaml"] = func() {
+			require.NotEmpty(t, values, "%s has too few blocks of values", g.Path)
+			o.mergeValues(t, values[0])
+			values = values[1:]
+		}
+	}
+	maps.Copy(hooks, g.Before) // hooks run in the order of their keys
+	g.Path, g.Before, g.Ignore = "../../docs/"+g.Path, hooks, generatedSecret
+	o.shell.Follow(t, g)
+	require.Empty(t, values, "no command of %s applies these values", g.Path)
+	o.start(t)
+}
+
+func (o *operatorDesk) mergeValues(t *testing.T, values string) {
+	t.Helper()
+	current, err := yaml.YAMLToJSON([]byte(o.read(t, "values.yaml")))
+	require.NoError(t, err)
+	patch, err := yaml.YAMLToJSON([]byte(values))
+	require.NoError(t, err)
+	merged, err := jsonpatch.MergePatch(current, patch)
+	require.NoError(t, err)
+	text, err := yaml.JSONToYAML(merged)
+	require.NoError(t, err)
+	o.write(t, "values.yaml", string(text))
+}
+
+// retry runs a shell command until it succeeds.
+func (o *operatorDesk) retry(t *testing.T, command string) {
+	t.Helper()
+	o.run(t, "until "+command+"; do sleep 0.2; done")
+}
+
+// start runs a pod of each Deployment that is installed.
+func (o *operatorDesk) start(t *testing.T) {
+	t.Helper()
+	if o.server != nil {
+		return
+	}
+	deployments := kubectl(t, "get", "deployments", "-n", markers.Product, "-o", "name")
+	if deployments == "" {
+		return
+	}
+	o.server = newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
+	o.router = relay(t, "127.0.0.1:443", o.server.behind(t, "kubevirt-redfish"))
+	if strings.Contains(deployments, "kubevirt-redfish-controller") {
+		o.controller = newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
+		routeGuard(t, `{"service": null, "url": "https://`+o.controller.behind(t, guardName)+`"}`)
+		o.controller.run(t)
+	}
+}
+
+// stop also returns the webhook to what Helm has applied.
+func (o *operatorDesk) stop(t *testing.T) {
+	t.Helper()
+	if o.server != nil {
+		require.NoError(t, o.router.Close())
+		o.server.Kill()
+	}
+	if o.controller != nil {
+		o.controller.Kill()
+		kubectl(t, "delete", "leases", "--all", "-n", markers.Product) // saves waiting for their expiry
+		routeGuard(t, `{"url": null, "service": {"namespace": "`+markers.Product+`", "name": "`+guardName+`"}}`)
+	}
+	o.server, o.controller, o.router = nil, nil, nil
+}
+
+// relay forwards connections from one address to another until the listener is closed.
+func relay(t *testing.T, from, to string) net.Listener {
+	t.Helper()
+	listener := listen(t, from)
+	go func() {
+		for {
+			client, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			go forward(t.Context(), client, to)
+		}
+	}()
+	return listener
+}
