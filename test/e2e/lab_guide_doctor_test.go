@@ -15,19 +15,18 @@ import (
 // installCommand matches the helm install of a page, with its continuation lines.
 var installCommand = regexp.MustCompile(`(?m)^ *helm install (.*\\\n)*.*`)
 
-var flagsForLabCDI = regexp.MustCompile("With CDI 1.66 or later, add `(.*?)`")
-
 func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 	prepareForGuides(t)
-	for _, page := range []string{"../../README.md", "../tutorials/install-a-vm.md", "agent.md", "ipi.md", "ztp.md"} {
-		t.Run(strings.TrimLeft(page, "./"), func(t *testing.T) {
+	for name, text := range map[string]string{
+		"README":      readGuide(t, "../../README.md"),
+		"tutorial":    readGuide(t, "../tutorials/install-a-vm.md"),
+		"OpenShift":   readGuide(t, "openshift.md"),
+		"IPI and ZTP": withFlagsForIronic(t, readGuide(t, "openshift.md")),
+	} {
+		t.Run(name, func(t *testing.T) {
 			r := newReader(t)
 			kubectl(t, "create", "namespace", guideNamespace)
-			text := readGuide(t, page)
 			install := strings.ReplaceAll(installCommand.FindString(text), "{demo}", "{"+guideNamespace+"}")
-			if flags := flagsForLabCDI.FindStringSubmatch(text); flags != nil {
-				install += " " + flags[1]
-			}
 			r.run(t, install)
 			startPods(t)
 			r.run(t, "kubectl apply -f - <<'END'\n"+codeBlocks(readGuide(t, "metal3.md"), "yaml")[0]+"END")

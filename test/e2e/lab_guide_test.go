@@ -217,17 +217,7 @@ func startInstallation(t *testing.T) {
 	server := startPods(t)
 	route := kubectl(t, "get", "routes", "-n", markers.Product, "-o", "jsonpath={.items[0].spec['host', 'tls.termination', 'to.name']}")
 	require.Equal(t, guideHost+" passthrough kubevirt-redfish", route)
-	backend := server.behind(t, "kubevirt-redfish")
-	router := listen(t, "127.0.0.1:443")
-	go func() {
-		for {
-			client, err := router.Accept()
-			if err != nil {
-				return
-			}
-			go forward(t.Context(), client, backend)
-		}
-	}()
+	relay(t, "127.0.0.1:443", server.behind(t, "kubevirt-redfish"))
 }
 
 func listen(t *testing.T, address string) net.Listener {

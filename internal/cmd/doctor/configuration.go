@@ -121,7 +121,7 @@ func (in *installation) checkChassisOf(ctx context.Context, namespace string, ch
 	}
 	for _, c := range chassis {
 		if !slices.ContainsFunc(vms, func(vm metav1.PartialObjectMetadata) bool { return c.Selects(namespace, vm.Name, vm.Labels) }) {
-			r = append(r, warning.Because("Chassis %s selects none of the %d VMs in namespace %s.", c.Name, len(vms), namespace).WithFix(selectorFix(&c)))
+			r = append(r, warning.Because("Chassis %s selects none of the VMs in namespace %s.", c.Name, namespace).WithFix(selectorFix(&c)))
 		}
 	}
 	return r

@@ -181,7 +181,7 @@ var faults = map[preflight.Check]map[string]fault{
 	"chassis": {
 		"no namespace": {objects{"Namespace /site": gone, "VirtualMachine site/a": gone}, failed, "kubectl create namespace site"},
 		"no label":     {objects{"VirtualMachine site/a": "metadata: {labels: null}"}, warning, "kubectl label vm NAME -n site redfish-enabled=true"},
-		"wrong name":   {objects{configKey: configWith("chassis: [{name: site, namespace: site, vm_selector: {names: [b]}}]")}, warning, "none of the 1 VMs.*vm_selector"},
+		"wrong name":   {objects{configKey: configWith("chassis: [{name: site, namespace: site, vm_selector: {names: [b]}}]")}, warning, "none of the VMs.*vm_selector"},
 		"none":         {serverOnly.and(objects{configKey: configWith("chassis: null")}), warning, "exposes no VM"},
 	},
 	"server-rbac": {
