@@ -154,7 +154,7 @@ func TestEveryPhaseAndStepThatBecomesAReasonIsDeclared(t *testing.T) {
 
 func TestManualListsTheReasonsOfEachCondition(t *testing.T) {
 	listed := map[string][]string{}
-	for _, page := range []string{"guides/create-control-plane.md", "guides/maintain-nodes.md"} {
+	for _, page := range []string{"reference/control-planes.md", "reference/maintenance.md"} {
 		text, err := os.ReadFile("../../docs/" + page)
 		require.NoError(t, err)
 		table := regexp.MustCompile(`\| Condition \| Reasons.*\n.*\n((?:\|.*\n)+)`).FindSubmatch(text)
