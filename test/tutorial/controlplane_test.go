@@ -12,8 +12,18 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+const controlPlaneTutorial = "../../docs/tutorials/control-plane.md"
+
 // The tutorial starts its own lab, on fixed ports. test/real runs the other tutorial.
 func TestLabTutorialCreatesAControlPlaneAndDrainsANode(t *testing.T) {
+	newLabShell(t).Follow(t, Guide{
+		Path:   controlPlaneTutorial,
+		Ignore: regexp.MustCompile(`\b(prod|node)-\d\b`), // the scheduler chooses each member's node
+	})
+}
+
+// newLabShell returns a shell in the checkout. The lab that "make lab" starts there ends with the test.
+func newLabShell(t *testing.T) Shell {
 	if os.Getenv("LAB_ISOLATED") == "" {
 		t.Skip("needs its own network namespace: make test-lab-guides")
 	}
@@ -30,10 +40,7 @@ func TestLabTutorialCreatesAControlPlaneAndDrainsANode(t *testing.T) {
 		output, err := exec.Command("make", "-C", shell.Dir, "lab-stop", "LAB_DIR="+state).CombinedOutput()
 		require.NoError(t, err, "%s", output)
 	})
-	shell.Follow(t, Guide{
-		Path:   "../../docs/tutorials/control-plane.md",
-		Ignore: regexp.MustCompile(`\b(prod|node)-\d\b`), // the scheduler chooses each member's node
-	})
+	return shell
 }
 
 // kubectlDir returns a directory with the lab's kubectl.

@@ -1,0 +1,136 @@
+package tutorial
+
+import "testing"
+
+const planGuide = "../../docs/guides/plan-control-plane.md"
+
+// The guides share one lab. Each starts from an empty namespace, so that it can run alone.
+func TestLabTutorialGuidesForControlPlanes(t *testing.T) {
+	shell := startHosting(t)
+	for _, guide := range []struct {
+		page   string
+		follow func(hosting)
+	}{
+		{"plan-control-plane", func(h hosting) { h.follow(Guide{}) }},
+		{"create-control-plane", hosting.followCreate},
+		{"change-control-plane", hosting.followChange},
+		{"maintain-nodes", hosting.followMaintain},
+		{"recover-member", hosting.followRecover},
+		{"adopt", hosting.followAdopt},
+		{"member-disks", hosting.followDisks},
+		{"shut-down", hosting.followShutDown},
+		{"harvester", hosting.followHarvester},
+	} {
+		t.Run(guide.page, func(t *testing.T) {
+			h := hosting{t, shell}
+			h.reset()
+			guide.follow(h)
+		})
+	}
+}
+
+func (h hosting) followCreate() {
+	h.runStep(planGuide, "kubectl apply")
+	h.runStep(planGuide, "cat > prod.yaml")
+	h.run(`echo '  health: {stabilization: 1s}' >> prod.yaml`)
+	h.follow(Guide{Ignore: anyMember, Before: map[string]func(){
+		"connect prod": func() {
+			h.awaitHealthy()
+			h.startTarget()
+		},
+	}})
+}
+
+func (h hosting) followChange() {
+	h.createPlane()
+	h.follow(Guide{Before: map[string]func(){
+		"rolling-restart": func() {
+			h.awaitReason("Progressing", "UpToDate")
+			h.awaitHealthy()
+		},
+		// A member that has never been started is deleted without a confirmation.
+		`"replicas": 3`: func() {
+			h.run(`kubectl wait vcp/prod -n cp1 --for=condition=Provisioned --timeout=5m
+				kubectl patch vm prod-{3,4} -n cp1 --type=merge -p 'spec: {runStrategy: Always}'`)
+			h.await("members[3].phase", "Pending")
+			h.await("members[4].phase", "Pending")
+		},
+		"delete vcp": func() { h.run(`kubectl wait vm/prod-{3,4} -n cp1 --for=delete --timeout=5m`) },
+	}})
+}
+
+func (h hosting) followMaintain() {
+	h.createPlane()
+	h.follow(Guide{
+		Watch: []string{"kubectl drain node-2", "--follow"},
+		Before: map[string]func(){
+			"kubectl drain node-2": func() { h.awaitReason("Placed", "AwaitingHost") },
+			"maintain node-1": func() {
+				h.run(`kubectl drain node-2 --ignore-daemonsets --delete-emptydir-data`)
+				h.awaitReason("Placed", "AwaitingHost")
+				h.run(`kubectl uncordon node-2`)
+				h.awaitHealthy()
+			},
+			"--reason": h.awaitHealthy,
+		},
+	})
+}
+
+func (h hosting) followRecover() {
+	h.createPlane()
+	h.run(`kubectl annotate node node-1 guest.kubevirt-redfish.io/node-down=true`)
+	h.await("members[0].phase", "Lost")
+	h.follow(Guide{
+		Skip: map[string]string{"etcdctl": "simulated guests run no etcd"},
+		Before: map[string]func(){
+			"out-of-service-": func() {
+				h.await("members[0].phase", "Pending")
+				h.run(`kubectl annotate node node-1 guest.kubevirt-redfish.io/node-down-
+					kubectl wait node/node-1 --for=condition=Ready --timeout=5m`)
+			},
+		},
+	})
+}
+
+func (h hosting) followAdopt() {
+	h.run(`for vm in vm-{1,2,3}; do sed s/NAME/$vm/ testdata/unmanaged-vm.yaml | kubectl create -n cp1 -f -; done`)
+	h.startInOrder("vm-1", "vm-2", "vm-3")
+	h.run(`kubectl wait vmi -n cp1 --all --for=condition=AgentConnected --timeout=5m`)
+	h.follow(Guide{Before: map[string]func(){"rolling-restart": h.awaitHealthy}})
+	h.run(`kubevirt-redfish lint -n cp1`)
+}
+
+func (h hosting) followDisks() {
+	h.createPlane()
+	h.follow(Guide{Before: map[string]func(){
+		"VirtualMachineRestore": func() {
+			h.create(`{apiVersion: snapshot.kubevirt.io/v1beta1, kind: VirtualMachineSnapshot, metadata: {name: prod-0-monday},
+			  spec: {source: {apiGroup: kubevirt.io, kind: VirtualMachine, name: prod-0}}}`)
+			h.run(`kubectl wait vmsnapshot/prod-0-monday -n cp1 --for=condition=Ready --timeout=5m`)
+		},
+		"Progressing": func() { h.awaitReason("Progressing", "ConfirmationRequired") },
+	}})
+}
+
+func (h hosting) followShutDown() {
+	// The lab has no virt-operator to set this condition.
+	h.run(`kubectl patch kubevirt kubevirt -n kubevirt --subresource=status --type=merge \
+		-p 'status: {conditions: [{type: Available, status: "True"}]}'`)
+	h.createPlane()
+	h.follow(Guide{Ignore: anyMember, Before: map[string]func(){
+		"kubevirt-redfish status": func() { h.awaitReason("Available", "Stopped") },
+	}})
+}
+
+// The product recognizes Harvester by its storage class. test/controlplane imitates its webhooks.
+func (h hosting) followHarvester() {
+	h.create(`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: harvester-longhorn}, provisioner: none}`)
+	h.createPlane()
+	h.follow(Guide{Ignore: anyMember, Before: map[string]func(){
+		"get vmi":    func() { h.awaitReason("Placed", "AwaitingHost") },
+		"eject prod": h.awaitHealthy,
+		"runStrategy": func() {
+			h.run(`kubectl patch vm prod-0 -n cp1 --type=merge -p 'spec: {runStrategy: RerunOnFailure}'`)
+		},
+	}})
+}
