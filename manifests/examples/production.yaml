@@ -25,7 +25,7 @@ spec:
     resetProtection: Refuse
   cluster:
     domain: prod-east.example.com
-    machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/guides/plan-control-plane.md
+    machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/reference/control-planes.md
     apiVIPs: [192.0.2.10]
     ingressVIPs: [192.0.2.11]
     staticAddresses:

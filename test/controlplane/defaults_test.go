@@ -64,7 +64,7 @@ func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
 	})
 }
 
-// The class and the quota are those of docs/guides/plan-control-plane.md.
+// The class and the quota are those of docs/reference/control-planes.md.
 func TestPreemptingClassGivesAMemberItsRoomBack(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp")
