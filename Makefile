@@ -96,7 +96,7 @@ test-lab-flows: ## test the Redfish service on the lab, with feature gates on an
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
 
 .PHONY: test-lab-guides
-test-lab-guides: ## run the commands of the installer guides and the control plane tutorial on the lab
+test-lab-guides: ## run the commands of the guides and the control plane tutorial on the lab
 	$(LAB) build
 	$(GO) list -deps -test ./test/e2e ./cmd/kubevirt-redfish >/dev/null # downloads the modules while there is a network
 	HELM=$(HELM) LAB=1 LAB_GATES=off test/e2e/isolate.sh env $(TEST) -run ^TestLabGuides ./test/e2e

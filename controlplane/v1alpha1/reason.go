@@ -174,7 +174,7 @@ const (
 	// spec.allowDowntime does not permit that.
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonConfirmationRequired is set while a rollout waits for a confirmation, because the spec changes the identity
-	// or disks of a member that may hold data, or because such a member would get a new VM, or has another or a restored disk.
+	// or disks of a member that may contain data, or because such a member would get a new VM, or has another or a restored disk.
 	ReasonConfirmationRequired = "ConfirmationRequired"
 	// ReasonAddressesLost is set while a rollout waits for a confirmation, because a healthy member has none of its
 	// known addresses.

@@ -155,7 +155,7 @@ type Member struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
+	// Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
 	// created blank only after a confirmation or a replacement.
 	// +listType=map
 	// +listMapKey=claimName
@@ -215,7 +215,7 @@ const (
 // Disk is a blank DataVolume for each member. A change of its storage class or modes applies only to disks that are
 // created later, as by `kubevirt-redfish replace`.
 type Disk struct {
-	// Size can be raised, which expands the members' claims if their storage class allows it. It cannot be lowered.
+	// Size can be raised, which expands the members' PVCs if their storage class allows it. It cannot be lowered.
 	// +kubebuilder:default="120Gi"
 	Size Size `json:"size,omitempty"`
 	// StorageClassName defaults to the cluster's default class.

@@ -71,9 +71,9 @@ type MemberStatus struct {
 	VM types.UID `json:"vm,omitempty"`
 	// Revision is the template revision of that VirtualMachine.
 	Revision string `json:"revision,omitempty"`
-	// Data is what its disks may hold.
+	// Data is what its disks may contain.
 	Data MemberData `json:"data,omitempty"`
-	// Disks are the claims that it must come back with.
+	// Disks are the PVCs that it must come back with.
 	// +listType=atomic
 	Disks []MemberDisk `json:"disks,omitempty"`
 	// RootVolume is the UID of the PersistentVolumeClaim that Installed refers to.
@@ -104,9 +104,9 @@ type MemberDisk struct {
 	Name string `json:"name"`
 	// ClaimName names its PersistentVolumeClaim.
 	ClaimName string `json:"claimName"`
-	// UID of the claim. It is empty if the claim was already missing when the member was first observed.
+	// UID of the PVC. It is empty if the PVC was already missing when the member was first observed.
 	UID types.UID `json:"uid,omitempty"`
-	// Instance is the UID of the VirtualMachineInstance that runs on the claim.
+	// Instance is the UID of the VirtualMachineInstance that runs on the PVC.
 	Instance types.UID `json:"instance,omitempty"`
 }
 
@@ -119,7 +119,7 @@ const (
 	DataBlank MemberData = "Blank"
 	// DataFirstInstallation means that the disks were blank less than installTimeout ago, and are not yet installed.
 	DataFirstInstallation MemberData = "FirstInstallation"
-	// DataUsed means that the disks may hold data. It includes every case that is not known to be one of the others.
+	// DataUsed means that the disks may contain data. It includes every case that is not known to be one of the others.
 	DataUsed MemberData = "Used"
 )
 

@@ -66,7 +66,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	return report
 }
 
-// unusedDisks returns nil if the disks may hold data.
+// unusedDisks returns nil if the disks may contain data.
 func unusedDisks(e *member.Evidence) *record.UnusedDisks {
 	if e.Data != v1alpha1.DataBlank && e.Data != v1alpha1.DataFirstInstallation {
 		return nil

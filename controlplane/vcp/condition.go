@@ -110,7 +110,7 @@ func (s *scope) installing() metav1.Condition {
 	}
 	isWaiting := func(m *quorum.Member) bool { return !m.Installed && m.Phase != v1alpha1.MemberLeaving }
 	if used := s.describeMembers(func(m *quorum.Member) bool { return isWaiting(m) && m.Evidence.Data == v1alpha1.DataUsed }); used != "" {
-		return condFalse(v1alpha1.Installing, v1alpha1.ReasonDisksMayHoldData, used+"; an installer would overwrite disks that may hold data")
+		return condFalse(v1alpha1.Installing, v1alpha1.ReasonDisksMayHoldData, used+"; an installer would overwrite disks that may contain data")
 	}
 	if waiting := s.describeMembers(isWaiting); waiting != "" {
 		return condTrue(v1alpha1.Installing, v1alpha1.ReasonAwaitingInstaller, waiting)

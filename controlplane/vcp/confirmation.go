@@ -38,10 +38,10 @@ func (s *scope) identityHold(members []candidate) step {
 	for _, change := range slices.Sorted(maps.Keys(affected)) {
 		details = append(details, strings.Join(affected[change], ", ")+": "+change)
 	}
-	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may hold data; correct the spec", s.specToken(), details)
+	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may contain data; correct the spec", s.specToken(), details)
 }
 
-// diskHold returns the step that waits while a member that may hold data would get a new VM, or has other disks than it
+// diskHold returns the step that waits while a member that may contain data would get a new VM, or has other disks than it
 // ran on. Otherwise it returns the zero step.
 func (s *scope) diskHold() step {
 	var tokens, details []string
@@ -52,7 +52,7 @@ func (s *scope) diskHold() step {
 			continue
 		}
 		if m.Evidence.NeedsVM || m.Evidence.Faulty() != nil {
-			problem = "members that may hold data lack their VMs or disks; restore those"
+			problem = "members that may contain data lack their VMs or disks; restore those"
 		}
 		tokens = append(tokens, m.Evidence.Token)
 		for _, consequence := range m.Evidence.Consequences() {

@@ -12,7 +12,7 @@ const Action = "KubeVirt.BootImage"
 
 // Options are the parameters that the action has besides an image and a reset type.
 type Options struct {
-	// OverwriteData is the consent to boot a control-plane member whose disks may hold data.
+	// OverwriteData is the consent to boot a control-plane member whose disks may contain data.
 	OverwriteData bool
 	// DryRun ends the request after its checks.
 	DryRun bool

@@ -1,7 +1,7 @@
 // Package member decides what the disks of a control plane member may hold, and whether it still has them.
 //
 // [Assess] is the one rule for that. The eviction guard, rollouts, the creation of VMs and disks, preflight, the status,
-// boot and snippets all use it. Whatever it cannot prove to be blank may hold data. It draws on three sources:
+// boot and snippets all use it. Whatever it cannot prove to be blank may contain data. It draws on three sources:
 //
 //   - A [Record] and an [Assignment] on each PersistentVolumeClaim, which survive the loss of the control plane and the VM.
 //   - The member's status, which remembers its claims after they have been deleted.

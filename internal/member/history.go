@@ -60,7 +60,7 @@ func (a *assessment) recall() {
 	}
 }
 
-// wasUsed reports whether the control plane remembers that the member may hold data.
+// wasUsed reports whether the control plane remembers that the member may contain data.
 func (a *assessment) wasUsed() bool {
 	return a.listed || a.Previous.Installed || a.Previous.Data == v1alpha1.DataUsed || a.hasOldStatus() && a.hasRun()
 }

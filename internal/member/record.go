@@ -42,7 +42,7 @@ const (
 	Blank State = "Blank"
 	// Installing means that the first guests run on a disk that was blank.
 	Installing State = "Installing"
-	// Used means that the disk may hold data.
+	// Used means that the disk may contain data.
 	Used State = "Used"
 	// Installed means that the member has been healthy on this root disk.
 	Installed State = "Installed"

@@ -40,7 +40,7 @@ type MemberReport struct {
 	Phase MemberPhase `json:"phase"`
 	// Maintenance is a sentence, or "". It names no other VM.
 	Maintenance string `json:"maintenance,omitempty"`
-	// Unused is nil if the member's disks may hold data.
+	// Unused is nil if the member's disks may contain data.
 	Unused *UnusedDisks `json:"unused,omitempty"`
 	// DeletedClaim names a claim of the member's disks that is being deleted. LostDisk describes one that is missing or has
 	// been replaced. Both are about VMI.

@@ -1,7 +1,6 @@
 package docs
 
 import (
-	"strconv"
 	"strings"
 	"testing"
 
@@ -12,10 +11,11 @@ import (
 func TestGuidesLeadFromTheChartToAConnectedAndEjectedCluster(t *testing.T) {
 	for _, page := range []string{"agent.md", "ipi.md", "ztp.md"} {
 		t.Run(page, func(t *testing.T) {
-			steps := readSection(t, "docs/installers/"+page, "Install")
-			for i, number := range findAll(`(?m)^(\d+)\. `, steps) {
-				require.Equal(t, strconv.Itoa(i+1), number, "steps refer to each other by number")
-			}
+			const common = "docs/installers/openshift.md"
+			install := readSection(t, "docs/installers/"+page, "Install")
+			require.Contains(t, install, "(openshift.md#finish-the-installation)")
+			steps := readSection(t, common, "Install the chart") + readSection(t, common, "Create the members") +
+				install + readSection(t, common, "Finish the installation")
 			commands := findAll(`(?m)^ *(?:helm|kubevirt-redfish) (install|preflight|snippets|connect|eject) `, strings.Join(codeBlocks(steps, "sh"), ""))
 			require.Equal(t, []string{"install", "preflight", "snippets", "connect", "eject"}, commands)
 		})
@@ -27,7 +27,7 @@ func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
 	for name, c := range map[string]struct{ page, section, want string }{
 		"a stopped member is started again":  {"docs/guides/recover-member.md", "Replace a member", "`online: false`"},
 		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "apply the output of `snippets` again"},
-		"subscriptions need another login":   {"docs/installers/metal3.md", "Credentials", "`BMCEventSubscription`"},
+		"subscriptions need another login":   {"docs/installers/metal3.md", "Problems", "`BMCEventSubscription`"},
 		"an added host is used by a Machine": {"docs/installers/openshift.md", "Add or replace a member", "kind: Machine\n"},
 	} {
 		t.Run(name, func(t *testing.T) { require.Contains(t, readSection(t, c.page, c.section), c.want) })

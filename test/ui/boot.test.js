@@ -81,7 +81,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await power(page, 'On').waitFor();
     await page.getByLabel('Image URL').fill(`${images.url}/new.iso`);
     await button(page, 'Boot from ISO').click();
-    await page.getByRole('dialog').getByText('The disks may hold data').waitFor();
+    await page.getByRole('dialog').getByText('The disks may contain data').waitFor();
     await page.getByLabel('Do not wait for the guest').check();
     const reset = page.waitForRequest(/BootImage$/);
     await consent(page, 'Boot');

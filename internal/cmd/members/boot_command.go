@@ -16,7 +16,7 @@ import (
 type bootFlags struct {
 	targetFlags
 	image imageFlags
-	// restart allows VMs that are not off, and reinstall those whose disks may hold data.
+	// restart allows VMs that are not off, and reinstall those whose disks may contain data.
 	restart, reinstall bool
 	options            bootOptions
 }
@@ -29,7 +29,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Boot VMs or a control plane from an image, once",
 		Long: "Has the Redfish server import the image and start each VM from it once, then waits until all run.\n" +
 			"Fails if the image cannot boot with a VM's firmware, or the firmware passes over it.\n" +
-			"Changes nothing if a VM is on (see --restart) or its disks may hold data (see --reinstall).\n" +
+			"Changes nothing if a VM is on (see --restart) or its disks may contain data (see --reinstall).\n" +
 			"Ctrl-C cancels the boot. --timeout ends only the wait, unless a file is still being uploaded.\n\n" + selectionHelp,
 		Example: cmdutil.Example("boot vm/vm-1 -n cp1 --iso ./agent.iso", "boot -l role=worker -n cp1 --iso ./agent.iso",
 			"boot prod -n cp1 --iso http://images.example.com/agent.iso"),
@@ -41,7 +41,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	f.image.addTo(cmd)
 	flags := cmd.Flags()
 	flags.BoolVar(&f.restart, "restart", false, "force-restart running VMs, all at once")
-	flags.BoolVar(&f.reinstall, "reinstall", false, "also boot VMs whose disks may hold data; the image may overwrite them")
+	flags.BoolVar(&f.reinstall, "reinstall", false, "also boot VMs whose disks may contain data; the image may overwrite them")
 	flags.BoolVar(&f.options.diskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
 	cmdutil.AddDryRunFlag(cmd, &f.options.dryRun, "only run the checks, and print what is at risk")
 	return f.withTargets(cmd, func() bool { return !f.options.dryRun }, func(ctx context.Context, c *cmdutil.Connection, vms targets) error {

@@ -23,7 +23,7 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
 	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-1: failed: The VM is not off, so booting an image restarts it. To go ahead anyway, use --restart, or select others with --member.")
-	require.Regexp(t, "(?s)prod-1: failed: The disks may hold data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
+	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
 	require.Equal(t, writes, s.writes.Load())
 	s.iso = s.images + "/b.iso"
 	require.NotContains(t, s.boot(t, "prod --member prod-1 --restart --reinstall"), "error")
@@ -35,7 +35,7 @@ func TestBootOverwritesDisksThatMayHoldDataOnlyWithReinstall(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)
 	for _, selection := range []string{"prod", "vm/prod-0 vm/prod-1 vm/prod-2", "-l vcp-cluster=prod"} {
-		require.Regexp(t, "(?s)prod-0: failed: The disks may hold data.*checks failed for prod-0$", s.boot(t, selection))
+		require.Regexp(t, "(?s)prod-0: failed: The disks may contain data.*checks failed for prod-0$", s.boot(t, selection))
 	}
 	require.Zero(t, s.writes.Load())
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall"), "started with the image"))

@@ -214,7 +214,7 @@ func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(resource
 	}, testwait.Timeout, pollInterval)
 }
 
-// markUsed reports that a member's disks may hold data.
+// markUsed reports that a member's disks may contain data.
 func (s *testEnv) markUsed(t *testing.T, index int) {
 	t.Helper()
 	s.report(t, index, func(r *record.MemberReport) { r.Unused = nil })

@@ -31,7 +31,7 @@ func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk
 	}
 	// While the controller is down, only the server knows that a first installation has finished.
 	hasFinished := t.Data == v1alpha1.DataFirstInstallation && oem.Member.MayHoldData
-	add(t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied, risk.DataOverwritten, "The disks may hold data.", "")
+	add(t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied, risk.DataOverwritten, "The disks may contain data.", "")
 	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off.", "")
 	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the image.", "")
 	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")

@@ -26,7 +26,7 @@ func TestWithAReleasedServerBootAndEjectStillAskForConsent(t *testing.T) {
 	s := newReleasedEnv(t)
 	s.addRootClaim(0, "")                       // retained from a release without records
 	s.addRootClaim(1, `{"v":1,"state":"Used"}`) // restored
-	require.Regexp(t, "(?s)The disks may hold data.*--reinstall.*checks failed for prod-0,prod-1$", s.boot(t, "prod"))
+	require.Regexp(t, "(?s)The disks may contain data.*--reinstall.*checks failed for prod-0,prod-1$", s.boot(t, "prod"))
 	s.planeDenied = true
 	require.Contains(t, s.boot(t, "vm/prod-2"), "use --reinstall")
 	s.planeDenied = false

@@ -19,7 +19,7 @@ type Runner struct {
 	Media *media.Reconciler
 	// NewID returns the random part of a task ID.
 	NewID func() string
-	// MayHoldData reports whether the disks of a live machine may hold data.
+	// MayHoldData reports whether the disks of a live machine may contain data.
 	MayHoldData func(context.Context, *model.Machine) (bool, error)
 }
 
@@ -96,7 +96,7 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	return r.Media.CheckStaged(ctx, m, request.Medium, request.Options)
 }
 
-// CheckData refuses to boot a member that may hold data without the client's consent.
+// CheckData refuses to boot a member that may contain data without the client's consent.
 func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) error {
 	if consent || m.ControlPlane() == "" {
 		return nil
@@ -105,7 +105,7 @@ func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) 
 	if err != nil || !used {
 		return err
 	}
-	return plan.Conflict("The VM is a control-plane member whose disks may hold data, which the image may overwrite. " + remedy.OverwriteData.Text())
+	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the image may overwrite. " + remedy.OverwriteData.Text())
 }
 
 // isBlank is false for a member that the controller manages, which keeps its own record.

@@ -101,7 +101,7 @@ func (m *Machine) Maintenance() string {
 	return ""
 }
 
-// UnusedDisks returns nil if the member's disks may hold data. Otherwise they hold none, provided that their claims
+// UnusedDisks returns nil if the member's disks may contain data. Otherwise they hold none, provided that their claims
 // still have the UIDs in the result, which are not cached.
 func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 	r := m.memberReport()

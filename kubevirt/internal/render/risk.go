@@ -23,7 +23,7 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 		list = append(list, diskDeleted(claim))
 	}
 	if in.isOutOfDate() || m.MayHoldData(in.Claims, in.Now) {
-		list = append(list, risk.New(risk.DataOverwritten, "The disks may hold data, which the image may overwrite.", ""))
+		list = append(list, risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite.", ""))
 	}
 	if disks := ephemeralGuestDisks(m); disks != "" {
 		list = append(list, risk.New(risk.WritesDiscarded, "What the guest has written to "+disks+" is lost when the VM stops or restarts.", ""))
