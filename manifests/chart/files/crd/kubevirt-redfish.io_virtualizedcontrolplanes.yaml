@@ -334,7 +334,7 @@ spec:
                     size:
                       default: 120Gi
                       description: Size can be raised, which expands the members'
-                        claims if their storage class allows it. It cannot be lowered.
+                        PVCs if their storage class allows it. It cannot be lowered.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                       type: string
@@ -464,7 +464,7 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     volumes:
                       description: |-
-                        Volumes lists the claims of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
+                        Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
                         created blank only after a confirmation or a replacement.
                       items:
                         description: MemberVolume is the storage behind a disk in
@@ -487,7 +487,7 @@ spec:
                           size:
                             default: 120Gi
                             description: Size can be raised, which expands the members'
-                              claims if their storage class allows it. It cannot be
+                              PVCs if their storage class allows it. It cannot be
                               lowered.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
@@ -948,7 +948,7 @@ spec:
                     type: string
                   size:
                     default: 120Gi
-                    description: Size can be raised, which expands the members' claims
+                    description: Size can be raised, which expands the members' PVCs
                       if their storage class allows it. It cannot be lowered.
                     maxLength: 12
                     pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
@@ -1105,10 +1105,10 @@ spec:
                         with its BMC credentials.
                       type: string
                     data:
-                      description: Data is what its disks may hold.
+                      description: Data is what its disks may contain.
                       type: string
                     disks:
-                      description: Disks are the claims that it must come back with.
+                      description: Disks are the PVCs that it must come back with.
                       items:
                         description: MemberDisk identifies the PersistentVolumeClaim
                           of one disk.
@@ -1118,14 +1118,14 @@ spec:
                             type: string
                           instance:
                             description: Instance is the UID of the VirtualMachineInstance
-                              that runs on the claim.
+                              that runs on the PVC.
                             type: string
                           name:
                             description: Name of the disk in the VM.
                             type: string
                           uid:
-                            description: UID of the claim. It is empty if the claim
-                              was already missing when the member was first observed.
+                            description: UID of the PVC. It is empty if the PVC was
+                              already missing when the member was first observed.
                             type: string
                         required:
                         - claimName
