@@ -65,4 +65,4 @@ jobs:
           cache-dependency-path: |
             go.sum
             tools/*/go.sum
-      - run: make test-dist
+      - run: make test-dist site

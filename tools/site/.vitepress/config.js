@@ -46,11 +46,12 @@ export default defineConfig({
   srcDir: fromRoot('docs'),
   outDir: fromRoot('bin/site'),
   rewrites: { 'README.md': 'index.md' },
-  markdown: { html: false, attrs: { disable: true }, anchor: { slugify: slug }, config: renderLikeGitHub },
+  markdown: { attrs: { disable: true }, anchor: { slugify: slug }, config: renderLikeGitHub },
   themeConfig: {
     nav: [{ text: 'Source', link: repository }],
     sidebar: readSidebar(),
-    search: { provider: 'local' },
+    // People paste error messages, so a result must have all the words.
+    search: { provider: 'local', options: { miniSearch: { searchOptions: { combineWith: 'AND', fuzzy: false } } } },
     outline: [2, 3],
   },
   vite: {
