@@ -45,7 +45,10 @@ func (s *testNS) snapshot(name string) {
 
 func (s *testNS) waitSnapshot(name string) {
 	s.Helper()
-	s.eventually("the snapshot is ready", "true", func() string { return s.cached(snapshots, name).text("status", "readyToUse") })
+	s.eventually("the snapshot is ready", "true True", func() string {
+		snapshot := s.cached(snapshots, name)
+		return snapshot.text("status", "readyToUse") + " " + snapshot.find("type", "Ready", "status", "conditions").text("status")
+	})
 	s.waitInProgress(name, "snapshotInProgress", "")
 }
 

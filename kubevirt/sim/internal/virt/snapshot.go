@@ -48,6 +48,7 @@ func (v *Virt) reconcileSnapshot(it workItem) error {
 		result = &snapshotv1.VirtualMachineSnapshotStatus{
 			Phase: snapshotv1.Succeeded, ReadyToUse: new(true), CreationTime: new(v.now()),
 			SourceUID: &content.Spec.Source.VirtualMachine.UID, VirtualMachineSnapshotContentName: &content.Name,
+			Conditions: []snapshotv1.Condition{{Type: snapshotv1.ConditionReady, Status: corev1.ConditionTrue}},
 		}
 	}
 	_, err = update(v.Store, it.typ, it.key, status, func(s *snapshotObject) error {
