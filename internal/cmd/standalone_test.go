@@ -100,6 +100,7 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 	} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), want)
 	}
+	require.Contains(t, requireLine(t, f, "list -n typo", cmdutil.ExitOK), "no VM in namespace typo")
 	for _, line := range []string{"power on vm/node-1", "power on prod", "console vm/node-1"} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitUsage), "--namespace is required")
 	}

@@ -70,7 +70,7 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 	if len(r.VMs) == 0 && failure != nil {
 		return failure
 	}
-	if note := describeOmitted(queries, r); note != "" {
+	if note := describeOmitted(queries, r, namespace); note != "" {
 		f.bmc.WarnOfOtherCluster(cmd, c)
 		cmd.PrintErrf("%s: %s\n", cmdutil.Program, text.Printable(note))
 	}

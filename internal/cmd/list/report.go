@@ -57,7 +57,10 @@ func newReport(queries []*query) (r report, failure error) {
 }
 
 // describeOmitted explains a list that is empty or may be incomplete.
-func describeOmitted(queries []*query, r report) string {
+func describeOmitted(queries []*query, r report, namespace string) string {
+	if len(queries) == 0 && namespace != "" {
+		return "found no VM in namespace " + namespace
+	}
 	if len(queries) == 0 {
 		return "found no VM"
 	}
