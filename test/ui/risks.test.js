@@ -186,6 +186,8 @@ describe('risks', { concurrency: 4 }, () => {
     const target = { BootSourceOverrideMode: 'UEFI', BootSourceOverrideTarget: 'UefiHttp' };
     for (const name of ['warned-command', 'warned-page']) {
       await server.redfish('PATCH', uri(name), { Boot: { ...target, BootSourceOverrideEnabled: 'Once', HttpBootUri } });
+      // The end of the import adds a warning, which must not coincide with the ejection.
+      await eventually(async () => assert.match(JSON.stringify((await read(name)).Status), /discards an installation/));
     }
     const { output } = await server.command(['eject', 'vm/warned-command-0']);
     assert.match(output, /ejected\n.*: warning: The image of HttpBootUri was ejected[^\n]*\nkubevirt-redfish/);
