@@ -103,8 +103,22 @@ func (c runner) PrintReport(r *Report) {
 	}
 	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
 	c.printLines("problem: ", problems)
-	c.printLines("blocked: ", r.blockers())
-	c.printLines("warning: ", r.Warnings)
+	c.printLines("blocked: ", withoutRemedies(r.blockers(), problems))
+	c.printLines("warning: ", withoutRemedies(r.Warnings, problems))
+}
+
+// withoutRemedies shortens the lines that end with the remedy of a problem that is already printed. A remedy follows a
+// semicolon.
+func withoutRemedies(lines, problems []string) (shortened []string) {
+	for _, line := range lines {
+		for _, problem := range problems {
+			if _, remedy, found := strings.Cut(problem, "; "); found {
+				line = strings.TrimSuffix(line, "; "+remedy)
+			}
+		}
+		shortened = append(shortened, line)
+	}
+	return shortened
 }
 
 // blockers returns each reason once, with the nodes that it blocks. If nodes are unknown, it names the control planes.
@@ -133,9 +147,10 @@ func (r *Report) blockers() (lines []string) {
 
 // PrintCheck prints the members, warnings and blockers of d.
 func (c runner) PrintCheck(d *DrainCheck) {
-	c.printLines("problem: ", c.printMembers(d.ControlPlanes))
-	c.printLines("warning: ", d.Warnings)
-	c.printLines("blocked: ", d.Blockers)
+	problems := c.printMembers(d.ControlPlanes)
+	c.printLines("problem: ", problems)
+	c.printLines("warning: ", withoutRemedies(d.Warnings, problems))
+	c.printLines("blocked: ", withoutRemedies(d.Blockers, problems))
 	if d.Safe {
 		c.printf("%s can be drained now", strings.Join(d.Nodes, ", "))
 	}

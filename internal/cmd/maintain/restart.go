@@ -49,7 +49,7 @@ func (c runner) Restart(ctx context.Context, o RestartOptions) error {
 		c.printf("warning: spec.paused is set; nothing restarts until it is cleared")
 	}
 	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
-		c.printf("warning: no controller holds the leader Lease; nothing restarts until one does")
+		c.printf("warning: " + noLeader + "the restart waits")
 	}
 	if o.Timeout == 0 {
 		return nil

@@ -166,6 +166,9 @@ func describeReplacement(p *v1alpha1.VirtualizedControlPlane) string {
 	}
 }
 
+// noLeader begins a warning. Its consequence completes the sentence.
+const noLeader = "no controller holds the leader Lease; unless one runs with --leader-elect=false, "
+
 // readCluster fails if one of nodes does not exist.
 func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maintenance.Cluster, err error) {
 	cluster = &maintenance.Cluster{}
@@ -180,7 +183,7 @@ func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maint
 	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
 	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Hosts)...)
 	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
-		cluster.Others.Warnings = append(cluster.Others.Warnings, "no controller holds the leader Lease; maintenance is stalled and only PDBs protect control planes")
+		cluster.Others.Warnings = append(cluster.Others.Warnings, noLeader+"maintenance is stalled and only PDBs protect control planes")
 	}
 	return cluster, err
 }

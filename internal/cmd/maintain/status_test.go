@@ -152,6 +152,22 @@ func TestLongReasonsArePrintedOnceBelowTheTables(t *testing.T) {
 	tables, below, _ := strings.Cut(out.String(), "problem: cp1/prod-0: its node host-0 is not ready")
 	require.NotRegexp(t, `(?m)^.{101}`, tables)
 	require.Contains(t, below, "\nblocked: host-1, host-2: in namespace cp1, member prod-0 of prod is lost")
+	require.Contains(t, below, "\nwarning: host-0 is not ready")
+	require.Equal(t, 1, strings.Count(below, "kubectl taint"), below)
+
+	out.Reset()
+	d, err := c.Check(t.Context(), []string{"host-1"})
+	require.NoError(t, err)
+	c.PrintCheck(d)
+	require.Equal(t, 1, strings.Count(out.String(), "kubectl taint"), out.String())
+}
+
+func TestMissingLeaderLeaseDoesNotProveThatNoControllerRuns(t *testing.T) {
+	c, out := newRestartRunner(fixture.ControlPlane("cp1"))
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	c.PrintReport(r)
+	require.Contains(t, out.String(), "no controller holds the leader Lease; unless one runs with --leader-elect=false, maintenance is stalled")
 }
 
 func TestCheckReliesOnlyOnProtectionThatIsInstalled(t *testing.T) {
