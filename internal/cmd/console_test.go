@@ -188,6 +188,7 @@ func TestConsoleExplainsFailures(t *testing.T) {
 	}{
 		"SYSTEM -u ADMIN": {cmdutil.ExitFailure, "trust it with --ca-file, or skip the check with --insecure"},
 		"SYSTEM -u ADMIN --insecure --password-file WORDS": {cmdutil.ExitFailure, "BMC returned 401 Unauthorized: Valid credentials are required.\n"},
+		"SYSTEM -u nobody --insecure":                      {cmdutil.ExitFailure, "Valid credentials are required. (the password came from $KUBEVIRT_REDFISH_PASSWORD)"},
 		"SYSTEM -u viewer --insecure":                      {cmdutil.ExitFailure, "BMC returned 403 Forbidden: Consoles need the Operator role."},
 		"cp1.node-0 --url PLAIN -u ADMIN":                  {cmdutil.ExitFailure, "if the server uses TLS, the address needs https"},
 		"cp1.none --url URL -u ADMIN --insecure":           {cmdutil.ExitFailure, "BMC returned 404 Not Found: "},

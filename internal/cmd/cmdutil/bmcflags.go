@@ -84,8 +84,8 @@ func (f *BMCFlags) WarnOfOtherCluster(cmd *cobra.Command, c *Connection) {
 	}
 }
 
-// explain traces a command's error back to its flags and variables, where they are the cause.
-func (f *BMCFlags) explain(err error) error {
+// Explain traces a command's error back to its flags and variables, where they are the cause.
+func (f *BMCFlags) Explain(err error) error {
 	if errors.Is(err, bmcaccess.ErrNoNamespace) {
 		return UsageError(err)
 	}

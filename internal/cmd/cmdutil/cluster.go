@@ -54,7 +54,7 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 			}
 			if err = command.run(ctx, cmd, connection, args); err != nil && command.BMC != nil {
 				command.BMC.WarnOfOtherCluster(cmd, connection)
-				return command.BMC.explain(err)
+				return command.BMC.Explain(err)
 			}
 			return err
 		})

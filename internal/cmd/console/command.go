@@ -55,7 +55,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		if f.vms.IsSet() {
 			return cmdutil.ExplainTLSError(withCluster(cmd, args))
 		}
-		return cmdutil.ExplainTLSError(f.attachToSystem(cmd.Context(), cmd))
+		return cmdutil.ExplainTLSError(f.bmc.Explain(f.attachToSystem(cmd.Context(), cmd)))
 	}
 	return cmd
 }
