@@ -1,10 +1,8 @@
 package e2e
 
 import (
-	"context"
 	"crypto/tls"
 	"crypto/x509"
-	"fmt"
 	"io"
 	"log"
 	"net/http"
@@ -13,18 +11,16 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetnode"
 )
 
 // standIn does what another program's command would do to the members and to the reader's files.
@@ -240,28 +236,10 @@ func (r *reader) applyClusterInstance(t *testing.T) {
 // startTarget makes the lab the target cluster too. Each member joins it as a node once it runs from its disk.
 func (r *reader) startTarget(t *testing.T, kubeconfig string) {
 	t.Helper()
-	var kubelets sync.WaitGroup
-	t.Cleanup(kubelets.Wait)
 	for _, name := range guideMembers {
 		member := r.asAdmin(t, name)
 		eventually(t, name+" boots from its disk", func() bool { return strings.HasSuffix(member.bootHistory(t), ":root") })
-		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{"node-role.kubernetes.io/control-plane": ""}}}
-		node.Status.NodeInfo.SystemUUID = member.system(t)["UUID"].(string)
-		_, err := lab.kube.CoreV1().Nodes().Create(t.Context(), node, metav1.CreateOptions{})
-		require.NoError(t, err)
-		kubelets.Go(func() { keepReady(t.Context(), name) })
+		targetnode.Join(t, lab.kube, name, member.system(t)["UUID"].(string))
 	}
 	r.write(t, kubeconfig, kubectl(t, "config", "view", "--flatten"))
-}
-
-// keepReady sends a node's heartbeats. The next one makes up for one that fails.
-func keepReady(ctx context.Context, node string) {
-	for ctx.Err() == nil {
-		patch := fmt.Appendf(nil, `{"status": {"conditions": [{"type": "Ready", "status": "True", "lastHeartbeatTime": %q}]}}`, time.Now().UTC().Format(time.RFC3339))
-		_, _ = lab.kube.CoreV1().Nodes().PatchStatus(ctx, node, patch)
-		select {
-		case <-ctx.Done():
-		case <-time.After(5 * time.Second):
-		}
-	}
 }

@@ -1,21 +1,17 @@
 package tutorial
 
 import (
-	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetnode"
 )
 
 // labISO is served by the tutorial's web server. It stands in for local files, because the lab takes no uploads.
@@ -137,34 +133,12 @@ func (h hosting) awaitHealthy() {
 
 // startTarget makes the lab the target cluster too, with a node and an etcd pod for each member.
 func (h hosting) startTarget() {
+	h.run(`mkdir -p prod/auth; kubectl config view --flatten > prod/auth/kubeconfig`)
+	config, err := clientcmd.BuildConfigFromFlags("", filepath.Join(h.shell.Dir, "prod/auth/kubeconfig"))
+	require.NoError(h.t, err)
 	for _, name := range prodMembers {
-		h.create(`{apiVersion: v1, kind: Node, metadata: {name: ` + name + `, labels: {node-role.kubernetes.io/control-plane: ""}}}`)
+		targetnode.Join(h.t, kubernetes.NewForConfigOrDie(config), name, "")
 		h.run(`kubectl run etcd-%[1]s -n kube-system --image=etcd -l component=etcd --overrides='{"spec": {"nodeName": "%[1]s"}}'`, name)
 	}
-	h.run(`mkdir -p prod/auth; kubectl config view --flatten > prod/auth/kubeconfig`)
-	kubeconfig, err := os.ReadFile(filepath.Join(h.shell.Dir, "prod/auth/kubeconfig"))
-	require.NoError(h.t, err)
-	config, err := clientcmd.RESTConfigFromKubeConfig(kubeconfig)
-	require.NoError(h.t, err)
-	var kubelets sync.WaitGroup
-	h.t.Cleanup(kubelets.Wait)
-	for _, name := range prodMembers {
-		kubelets.Go(func() { keepReady(h.t.Context(), kubernetes.NewForConfigOrDie(config), name) })
-	}
 	h.run(`kubectl wait -n kube-system node/prod-{0,1,2} pod/etcd-prod-{0,1,2} --for=condition=Ready --timeout=5m`)
-}
-
-// keepReady reports a node and its etcd pod as ready. The next heartbeat makes up for one that fails.
-func keepReady(ctx context.Context, kube kubernetes.Interface, node string) {
-	const ready = `{"status": {"conditions": [{"type": "Ready", "status": "True", %q: %q}]}}`
-	for ctx.Err() == nil {
-		now := time.Now().UTC().Format(time.RFC3339)
-		_, _ = kube.CoreV1().Nodes().PatchStatus(ctx, node, fmt.Appendf(nil, ready, "lastHeartbeatTime", now))
-		_, _ = kube.CoreV1().Pods("kube-system").Patch(ctx, "etcd-"+node, types.StrategicMergePatchType,
-			fmt.Appendf(nil, ready, "lastProbeTime", now), metav1.PatchOptions{}, "status")
-		select {
-		case <-ctx.Done():
-		case <-time.After(3 * time.Second):
-		}
-	}
 }
