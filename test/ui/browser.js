@@ -7,6 +7,9 @@ import { password } from './server.js';
 /** Only a failing test waits this long. */
 export const timeoutMs = 60_000;
 
+/** The headless shell has the same engine but no window, which saves a third of a test's CPU time. */
+const programs = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'];
+
 /** This list replaces Playwright's own. */
 const disabledFeatures = [
   // These use the network.
@@ -20,7 +23,7 @@ export function launchBrowser() {
     process.env.CHROMIUM ||
     (process.env.PATH ?? '')
       .split(delimiter)
-      .flatMap((dir) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(dir, name)))
+      .flatMap((dir) => programs.map((name) => join(dir, name)))
       .find(existsSync);
   if (!executablePath) throw new Error('Chromium was not found: install it, or set CHROMIUM to its path');
   const args = ['--disable-gpu', '--disable-quic', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
