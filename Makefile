@@ -26,12 +26,10 @@ ALL      = $(SLOWEST) ./...
 FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|neighbours|real|soak)$$')
 # The program that the tests start. Without it, each package builds its own.
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
-PRODUCT  = ./kubevirt/internal/... ./redfish ./auth/... ./internal/... ./controlplane/... ./kubevirt/imagesource ./kubevirt/importer ./kubevirt/notify
-# The production packages that start no goroutines. The race detector sees their code in the tests of its callers.
-SEQUENTIAL = /(adopt|bootlog|checker|cmd|config|connect|hosting|kubeconfig|lint|maintain|member|model|plan|quorum|record|render|replace|text|v1alpha1)$$
-# These are too slow under the race detector for CI, which runs the controllers under it on the lab. `make race` has them.
-SLOW_RACE  = /(doctor|members|preflight|target|vcp)$$
-CONCURRENT = $$($(GO) list $(PRODUCT) | grep -vE -e '$(SEQUENTIAL)' -e '$(SLOW_RACE)')
+# The packages in which concurrent requests share state. CI runs these under the race detector, and the controllers on the lab.
+CONCURRENT = ./redfish ./auth/... ./controlplane/guard ./kubevirt/imagesource ./kubevirt/notify \
+	$(addprefix ./internal/,audit coalesce logging permission) \
+	$(addprefix ./kubevirt/internal/,apply informer kubeapi media recorder secretstore store)
 # Most of the backend's tests send one request at a time. CI runs only these under the race detector, and `make race` all.
 RACING_TESTS = Concurrent|Competing|Replica|Watch
 
@@ -177,7 +175,7 @@ race: ## run the fast tests under the race detector
 	$(TEST) $(RACE) -short -parallel 4 -skip '^Test(LifeCycleKeeps|SearchFinds)' $(FAST)
 
 .PHONY: race-product
-race-product: ## like race, but only the main concurrent production packages, without exhaustive tables and schema validation
+race-product: ## like race, but only the packages that serve concurrent requests, without exhaustive tables and schema validation
 	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(CONCURRENT)
 	$(TEST) $(RACE) -short -run '$(RACING_TESTS)' ./kubevirt
 

@@ -10,7 +10,7 @@ permissions:
   contents: read
 
 jobs:
-  # The steps of .ci/run. That script refuses to run without DMTF's schemas, which a fork may not have.
+  # The steps of .ci/run, and the contract. That script refuses to run without DMTF's schemas, which a fork may not have.
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -51,6 +51,7 @@ jobs:
       - name: Allow the user namespaces that the lab tests create
         run: sudo sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/lab
+      - run: make test-lab-contract
 
   dist:
     runs-on: ubuntu-latest
