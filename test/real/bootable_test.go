@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -29,9 +30,16 @@ func (v *vm) requireBoots(iso string, awaitImage func(*vm)) {
 	awaitImage(v)
 }
 
+// cursorMove matches what SeaBIOS inserts into a word if its timer fires after a boot loader has drawn a character, but
+// before the loader has advanced the cursor. The firmware's own messages do both in one call.
+var cursorMove = regexp.MustCompile(`\x1b\[\d+;\d+H`)
+
 func printing(text string) func(*vm) {
 	return func(v *vm) {
-		await(v.t, text, func() bool { return strings.Contains(strings.Join(v.serialLogs(), ""), text) }, func(found bool) bool { return found })
+		isPrinted := func() bool {
+			return strings.Contains(cursorMove.ReplaceAllString(strings.Join(v.serialLogs(), ""), ""), text)
+		}
+		await(v.t, text, isPrinted, func(found bool) bool { return found })
 	}
 }
 
