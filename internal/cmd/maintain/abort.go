@@ -76,6 +76,8 @@ func (c runner) awaitAbort(ctx context.Context, m *v1alpha1.HostMaintenance) err
 		c.printManualAbort(ctx, m.Name)
 	}
 	switch {
+	case err == nil && isAnswered():
+		return errors.New(recorded + ", but " + noLeader + "the abort waits")
 	case err == nil:
 		return errors.New(recorded + ", but no controller seems to be running; it completes when one does")
 	case isAnswered():

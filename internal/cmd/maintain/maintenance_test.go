@@ -53,7 +53,7 @@ func TestCommandsThatStopWaitingSayWhatGoesOn(t *testing.T) {
 	}{
 		"no controller": {run: abort, timeout: time.Minute, advises: true, want: recorded + "but no controller seems to be running; it completes when one does"},
 		"none so far":   {run: abort, timeout: time.Second, advises: true, want: "timed out; " + recorded + "but no controller has responded yet"},
-		"none any more": {run: abort, timeout: time.Minute, observed: true, want: recorded + "but no controller seems to be running; it completes when one does"},
+		"none any more": {run: abort, timeout: time.Minute, observed: true, want: recorded + "but no controller holds the leader Lease; unless one runs with --leader-elect=false, the abort waits"},
 		"a slow abort":  {run: abort, timeout: time.Minute, observed: true, leader: true, want: "timed out; " + recorded + "and the controller will complete it: busy"},
 		"follow":        {run: follow, timeout: time.Second, want: "timed out; HostMaintenance kernel continues (0/1 busy); to stop it: kubevirt-redfish abort kernel"},
 	} {
