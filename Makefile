@@ -87,7 +87,7 @@ test-lab-self: ## test the lab itself
 
 .PHONY: test-lab-contract
 test-lab-contract: ## run the contract tests on the lab, and kubectl against the simulator
-	KUBECTL="$$($(LAB) build)/controlplane kubectl" $(TEST) -run Kubectl ./kubevirt/sim
+	KUBECTL="$$($(LAB) build)/kubectl" $(TEST) -run Kubectl ./kubevirt/sim
 	LAB=1 $(TEST) ./test/contract
 
 .PHONY: test-lab-flows

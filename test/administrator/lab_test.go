@@ -62,8 +62,8 @@ func installProduct(t *testing.T) *lab {
 }
 
 func (l *lab) kubectl(ctx context.Context, kubeconfig string, args ...string) *exec.Cmd {
-	common := []string{"kubectl", "--kubeconfig", kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(l.kubeconfig), "kubectl")}
-	return exec.CommandContext(ctx, filepath.Join(l.programs, "controlplane"), append(common, args...)...)
+	common := []string{"--kubeconfig", kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(l.kubeconfig), "kubectl")}
+	return exec.CommandContext(ctx, filepath.Join(l.programs, "kubectl"), append(common, args...)...)
 }
 
 // administrator plays one script. Only the test's goroutine uses it.

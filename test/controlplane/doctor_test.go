@@ -3,6 +3,7 @@ package controlplane
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -42,9 +43,9 @@ func (e *env) shell(script string) {
 	e.Helper()
 	programs, err := e2e.LabPrograms()
 	require.NoError(e, err)
-	command := exec.CommandContext(e.ctx(), "sh", "-ec", `kubectl() { "$PROGRAM" kubectl --cache-dir "$CACHE" "$@"; }; `+script)
+	command := exec.CommandContext(e.ctx(), "sh", "-ec", script)
 	command.Dir = "../.."
-	command.Env = append(command.Environ(), "KUBECONFIG="+e.kubeconfig, "PROGRAM="+filepath.Join(programs, "controlplane"), "CACHE="+filepath.Join(filepath.Dir(e.kubeconfig), "kubectl"))
+	command.Env = append(command.Environ(), "KUBECONFIG="+e.kubeconfig, "PATH="+programs+":"+os.Getenv("PATH"), "KUBECACHEDIR="+filepath.Join(filepath.Dir(e.kubeconfig), "kubectl"))
 	output, err := command.CombinedOutput()
 	require.NoError(e, err, "%s\n%s", script, output)
 }

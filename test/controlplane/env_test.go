@@ -225,8 +225,8 @@ func (e *env) kubectl(args ...string) *kubectl {
 	programs, err := e2e.LabPrograms()
 	require.NoError(e, err)
 	ctx, cancel := context.WithTimeout(e.ctx(), 2*waitTimeout)
-	common := []string{"kubectl", "--kubeconfig", e.kubeconfig, "--namespace=" + e.namespace, "--cache-dir", filepath.Join(filepath.Dir(e.kubeconfig), "kubectl")}
-	command := exec.CommandContext(ctx, filepath.Join(programs, "controlplane"), append(common, args...)...)
+	common := []string{"--kubeconfig", e.kubeconfig, "--namespace=" + e.namespace, "--cache-dir", filepath.Join(filepath.Dir(e.kubeconfig), "kubectl")}
+	command := exec.CommandContext(ctx, filepath.Join(programs, "kubectl"), append(common, args...)...)
 	k := &kubectl{TB: e.TB, wait: sync.OnceValue(command.Wait)}
 	command.Stdout, command.Stderr = &k.output, &k.output
 	e.Cleanup(func() { cancel(); _ = k.wait() })

@@ -94,7 +94,7 @@ func LabKubeconfig(t testing.TB) string {
 	return lab.kubeconfig
 }
 
-// LabPrograms returns the directory of the lab's binaries. `controlplane kubectl` acts as kubectl.
+// LabPrograms returns the directory of the lab's binaries, which include kubectl.
 var LabPrograms = sync.OnceValues(func() (string, error) { return labCommand("build") })
 
 // startLab starts a lab in a temporary directory. Call stop even after an error; it keeps the logs unless the tests

@@ -105,22 +105,21 @@ type reader struct {
 
 func newReader(t *testing.T) *reader {
 	t.Helper()
+	programs, err := LabPrograms()
+	require.NoError(t, err)
 	bin := t.TempDir()
 	r := &reader{dir: t.TempDir()}
-	r.env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.kubeconfig}
+	r.env = []string{"PATH=" + bin + ":" + programs + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.kubeconfig}
 	manifests, err := filepath.Abs("../../manifests")
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(manifests, filepath.Join(r.dir, "manifests")))
 
 	product, err := buildBinary()
 	require.NoError(t, err)
-	programs, err := LabPrograms()
-	require.NoError(t, err)
 	helmPath, err := helm.Path()
 	require.NoError(t, err)
 	for name, command := range map[string]string{
 		"kubevirt-redfish": fmt.Sprintf(`%q "$@"`, product),
-		"kubectl":          fmt.Sprintf(`%q kubectl "$@"`, filepath.Join(programs, "controlplane")),
 		// The lab's CDI downloads from loopback alone, which the server refuses by default.
 		"helm": fmt.Sprintf(`%q "$@" --set 'config.datavolume.sources.networks={127.0.0.1/32}'`, helmPath),
 	} {

@@ -164,8 +164,8 @@ func kubectl(t *testing.T, args ...string) string {
 	t.Helper()
 	programs, err := LabPrograms()
 	require.NoError(t, err)
-	common := []string{"kubectl", "--kubeconfig", lab.kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.kubeconfig), "kubectl")}
-	return runProgram(t, filepath.Join(programs, "controlplane"), append(common, args...)...)
+	common := []string{"--kubeconfig", lab.kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.kubeconfig), "kubectl")}
+	return runProgram(t, filepath.Join(programs, "kubectl"), append(common, args...)...)
 }
 
 // runProgram returns the standard output of a program that has to succeed. It also works during cleanup.

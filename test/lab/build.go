@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -111,6 +112,10 @@ func compile(ctx context.Context, source, cache, dir string, progress io.Writer)
 		if err != nil {
 			return cpu, fmt.Errorf("go build %s: %w", strings.Join(t.packages, " "), err)
 		}
+	}
+	// The link exists already if the previous build had it.
+	if err := os.Symlink("controlplane", filepath.Join(unfinished, "kubectl")); err != nil && !errors.Is(err, fs.ErrExist) {
+		return cpu, err
 	}
 	if err := os.Rename(unfinished, dir); err != nil {
 		return cpu, err

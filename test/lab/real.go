@@ -123,7 +123,7 @@ func (l *lab) startNodes(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := runStep(exec.CommandContext(ctx, "install", "-Dt", l.tools(), l.bin.program("controlplane"), l.Real.path("kubectl"))); err != nil {
+	if err := runStep(exec.CommandContext(ctx, "install", "-Dt", l.tools(), l.bin.program("kubectl"))); err != nil {
 		return err
 	}
 	return l.runInside(ctx, l.Real.path("cdi.sh"), string(l.state))

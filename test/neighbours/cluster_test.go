@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -48,9 +47,7 @@ func newCluster(t *testing.T) *cluster {
 
 	programs, err := e2e.LabPrograms()
 	require.NoError(t, err)
-	kubectl := c.write("bin/kubectl", fmt.Sprintf("#!/bin/sh\nexec %q kubectl \"$@\"\n", filepath.Join(programs, "controlplane")))
-	require.NoError(t, os.Chmod(kubectl, 0o700))
-	t.Setenv("PATH", filepath.Dir(kubectl)+":"+neighbours+":"+os.Getenv("PATH"))
+	t.Setenv("PATH", programs+":"+neighbours+":"+os.Getenv("PATH"))
 
 	// The lab's tests share a role that has the name of the chart's.
 	c.kubectl("delete", "clusterrole", string(e2e.ShippedRole), "--ignore-not-found")

@@ -1,7 +1,6 @@
 package tutorial
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -47,8 +46,5 @@ func newLabShell(t *testing.T) Shell {
 func kubectlDir(t *testing.T) string {
 	programs, err := exec.Command("go", "run", "-C", "../lab", "./cmd/lab", "build").Output()
 	require.NoError(t, err)
-	dir := t.TempDir()
-	script := fmt.Sprintf("#!/bin/sh\nexec %q/controlplane kubectl \"$@\"\n", strings.TrimSpace(string(programs)))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "kubectl"), []byte(script), 0o700))
-	return dir
+	return strings.TrimSpace(string(programs))
 }

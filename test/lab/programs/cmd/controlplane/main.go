@@ -1,10 +1,11 @@
 // Command controlplane is etcd, Kubernetes' control plane and kubectl in one binary, chosen by the first argument: the five
-// share almost all of their code, so one link replaces five.
+// share almost all of their code, so one link replaces five. Under the name kubectl, it needs no such argument.
 package main
 
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 	"go.etcd.io/etcd/server/v3/etcdmain"
@@ -28,6 +29,9 @@ var commands = map[string]func() *cobra.Command{
 }
 
 func main() {
+	if filepath.Base(os.Args[0]) == "kubectl" {
+		os.Exit(cli.Run(kubectl.NewDefaultKubectlCommand()))
+	}
 	if len(os.Args) < 2 {
 		fmt.Fprintln(os.Stderr, "usage: controlplane etcd|kube-apiserver|kube-controller-manager|kube-scheduler|kubectl [flags]")
 		os.Exit(2)
