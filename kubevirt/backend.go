@@ -49,7 +49,8 @@ type Options struct {
 	// TakeOverAfter is how long a VM's legacy labels and annotations must be unchanged before they are adopted in the
 	// background, since the legacy implementation may still be running; default one minute.
 	TakeOverAfter time.Duration
-	// ShowTimeout is how long a response waits for the cache to reflect a change; default 2 s.
+	// ShowTimeout is how long a response waits for the cache to reflect a change; default 2 s. A longer value
+	// also gives a reset that long to read the other members of a control plane for its quorum warning.
 	ShowTimeout time.Duration
 	// LookTimeout limits the probe of an image URL during a request; default 800 ms, to respond within a second.
 	LookTimeout time.Duration

@@ -1,6 +1,7 @@
 package kubevirt
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -69,4 +71,19 @@ func TestInsertWaitsLessThanASecondForTheImageSource(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, 960*time.Millisecond, time.Since(start), "the probe and the dry run have timed out")
 	})
+}
+
+func TestResetWarnsAfterWaitingForTheOtherMembers(t *testing.T) {
+	const byDefault = 0
+	for showTimeout, want := range map[time.Duration]time.Duration{byDefault: 2 * time.Second, time.Millisecond: 2 * time.Second, 3 * time.Second: 3 * time.Second} {
+		synctest.Test(t, func(t *testing.T) {
+			member := modeltest.Machine(model.Always, "running")
+			member.VM.Labels = map[string]string{markers.Cluster: "prod"}
+			b := newInMemoryBackend(t, stalledAPI{}, member)
+			b.ShowTimeout = cmp.Or(showTimeout, b.ShowTimeout)
+			start := time.Now()
+			require.Contains(t, b.disruptionWarning(t.Context(), member, redfish.ResetForceOff), "other members is unknown")
+			require.Equal(t, want, time.Since(start))
+		})
+	}
 }

@@ -19,7 +19,7 @@ func (b *Backend) disruptionWarning(ctx context.Context, m *model.Machine, reset
 	if !isDisruptive(resetType) || !render.CanDisrupt(m) {
 		return ""
 	}
-	ctx, cancel := context.WithTimeout(ctx, quorumReadTimeout)
+	ctx, cancel := context.WithTimeout(ctx, max(quorumReadTimeout, b.ShowTimeout))
 	defer cancel()
 	quorum, err := b.client.ReadQuorum(ctx, m)
 	if err != nil {

@@ -35,7 +35,8 @@ func TestHiddenMemberCountsTowardsQuorumAndIsNotNamed(t *testing.T) {
 	etag := p.Get(t, Operator, uri)["@odata.etag"]
 	stream := openStream(t, p, BasicHeader(Operator))
 
-	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-2", "ForceOff").Status)
+	spared := p.Reset(t, Admin, "cp1.node-2", "ForceOff")
+	require.Equal(t, http.StatusNoContent, spared.Status, spared.Text)
 	awaitEvent(t, stream, "ResourceChanged", "cp1.node-1")
 	require.NotEqual(t, etag, p.Get(t, Operator, uri)["@odata.etag"])
 	const warning = "The control plane has no quorum without this member: it needs 2 of its 3 members, and 1 other is known to be healthy."
