@@ -213,6 +213,9 @@ func (s *scope) reconcile(ctx context.Context) error {
 	}
 	next := s.newRollout().next()
 	err := s.applyChanges(ctx, &next)
+	if !isConflict(err) { // like the status, the list must not come from stale objects
+		err = errors.Join(err, s.recordUsedMembers(ctx))
+	}
 	return s.reportFailures(ctx, next, err)
 }
 
@@ -225,7 +228,7 @@ func (s *scope) applyChanges(ctx context.Context, next *step) error {
 	}
 	return errors.Join(err, s.applyStep(ctx, next), s.reclaimHeldVMs(ctx), s.reconcileVMs(ctx), s.reconcileVolumes(ctx),
 		s.bindServer(ctx, s.Namespace), // before the credentials, at which the server starts to watch the namespace
-		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.endInstallations(ctx), s.reportMembers(ctx), s.recordUsedMembers(ctx))
+		s.reconcileCredentials(ctx), s.reconcileOwners(ctx), s.endInstallations(ctx), s.reportMembers(ctx))
 }
 
 // reportFailures updates the status, which shows only the first failure that is not a conflict, so that its message

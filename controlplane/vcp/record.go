@@ -1,10 +1,10 @@
 package vcp
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -92,19 +92,31 @@ func (s *scope) changeClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 
 // recordUsedMembers lists the used members on the control plane. A backup keeps that, so a restored control plane waits
 // for their disks and VMs in whatever order these arrive. It keeps their identities too, also in another namespace.
+//
+// Call it just before the status update, so that a backup protects every member that the status has shown as used.
 func (s *scope) recordUsedMembers(ctx context.Context) error {
 	var names []string
 	for _, m := range s.group.Members {
-		if m.Evidence.Data != s.previousStatus(m.Name).Data { // this write would make the status update conflict
-			return nil
-		}
 		if m.Evidence.Data == v1alpha1.DataUsed && (quorum.Declared(s.Plane, m.Name) || s.Controls(m)) {
 			names = append(names, m.Name)
 		}
 	}
-	annotations := map[string]string{member.UsedAnnotation: strings.Join(names, ","), markers.IdentityNamespace: ""}
+	annotations := maps.Clone(s.Plane.Annotations)
 	if len(names) > 0 {
-		annotations[markers.IdentityNamespace] = cmp.Or(s.Plane.Annotations[markers.IdentityNamespace], s.Namespace)
+		annotations = labels.Merge(annotations, labels.Set{member.UsedAnnotation: strings.Join(names, ","), markers.IdentityNamespace: s.identityNamespace})
+	} else {
+		delete(annotations, member.UsedAnnotation)
+		delete(annotations, markers.IdentityNamespace)
 	}
-	return hosting.Annotate(ctx, s.Client, s.Plane, annotations)
+	if maps.Equal(annotations, s.Plane.Annotations) {
+		return nil
+	}
+	plane := s.Plane.DeepCopy()
+	plane.Annotations = annotations
+	// The status update takes its resourceVersion from the response, so this lock protects the status too.
+	if err := s.Client.Patch(ctx, plane, client.MergeFromWithOptions(s.Plane, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("failed to update the annotation %s: %w", member.UsedAnnotation, err)
+	}
+	s.Plane = plane
+	return nil
 }
