@@ -20,8 +20,8 @@ const identities = "{.items[*].spec.template.spec.domain.firmware.uuid} {.items[
 func TestVeleroRestoresANamespaceWithoutConfirmation(t *testing.T) {
 	c := newCluster(t)
 	t.Cleanup(func() { c.kubectl("delete", "namespace", "moved", "--wait=false", "--ignore-not-found") })
-	c.startVelero()
 	b := c.install("site", "")
+	c.startVelero()
 	c.runController()
 	c.apply("site", c.read(planeExample)+"  dataDisks: [{name: etcd, size: 1Gi}]")
 	c.apply("site", c.tutorialVM("node-1"))
@@ -54,8 +54,8 @@ func TestVeleroRestoresANamespaceWithoutConfirmation(t *testing.T) {
 
 func TestVeleroDoesNotRepeatAFinishedMaintenance(t *testing.T) {
 	c := newCluster(t)
-	c.startVelero()
 	c.install("maintained", "")
+	c.startVelero()
 	c.runController()
 	const maintenance, node = "/apis/kubevirt-redfish.io/v1alpha1/hostmaintenances/kernel", "node-4"
 	require.Zero(t, e2e.Run(t, nil, "maintain", node, "--name=kernel", "--hold=1s", "--kubeconfig", e2e.LabKubeconfig(t)).Exit(t))
@@ -79,6 +79,7 @@ func dataVolumeObject(namespace, name string) object {
 	return namespaced("cdi.kubevirt.io/v1beta1", "datavolumes", namespace, name)
 }
 
+// startVelero must follow install: Velero discovers new CRDs only every five minutes, and its backups omit them until then.
 func (c *cluster) startVelero() {
 	c.Helper()
 	crds := c.moduleDir("github.com/vmware-tanzu/velero") + "/config/crd/"
