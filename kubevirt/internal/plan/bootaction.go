@@ -131,7 +131,10 @@ func hasBootedImage(m *model.Machine) bool {
 	if hasActionsOverride(m) || !m.HasRunningGuest() || !hasActionsCD(m) {
 		return false
 	}
-	return m.VMI.Hardware.UsesVolume(m.DesiredVolume(redfish.MediaCd))
+	// A VMI that was created after a change of the override has the image too, but does not boot it.
+	override := *model.OnceFromCD
+	override.AfterDisk = m.IsInstallerVMI()
+	return override.IsAppliedTo(&m.VMI.Hardware) && m.VMI.Hardware.UsesVolume(m.DesiredVolume(redfish.MediaCd))
 }
 
 // hasActionsOverride and hasActionsCD report whether the VM still has what its applied action has set.

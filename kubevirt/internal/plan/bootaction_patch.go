@@ -166,7 +166,7 @@ func setCDAndOverride(m *model.Machine, cd *model.Medium, override *model.BootSt
 // completeBootAction ends an applied action whose override the machine has consumed.
 func (p *Patch) completeBootAction(m *model.Machine) {
 	action := m.BootAction()
-	if !action.IsApplied() || !m.IsOverrideConsumed() {
+	if !action.IsApplied() || !m.IsOverrideConsumed() || !m.Boot.BootsVirtualCD() { // a client may have set another one
 		return
 	}
 	ended := action.Applied
