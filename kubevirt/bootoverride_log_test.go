@@ -93,7 +93,7 @@ func TestRebootEndsOnDiskWithoutRebootPolicy(t *testing.T) {
 			b.requireBootFromDiskAfter(t, installer)
 			b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.InstallerBoot == "" })
 			b.waitForBoots(t, "cd cd root")
-			require.LessOrEqual(t, strings.Count(fmt.Sprint(s.takeWrites()), "restart"), 1, "one of the two replicas restarts the VM")
+			require.LessOrEqual(t, strings.Count(fmt.Sprint(s.takeWrites()), "/stop"), 1, "one of the two replicas restarts the VM")
 		})
 	}
 }
@@ -121,11 +121,35 @@ func TestRebootEndsOnDiskWithoutPermissionToRestart(t *testing.T) {
 	b.requireBootFromDiskAfter(t, installer)
 }
 
+func TestAnotherReplicaFinishesTheRestartOfAnInstaller(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	var hasRecorded atomic.Bool
+	b, stop := s.startReplicaWith(t, loopbackMedia, interceptWrites(func(body string) (fail bool) {
+		fail = hasRecorded.Load()
+		if strings.Contains(body, "repeated") {
+			hasRecorded.Store(true)
+		}
+		return fail
+	}))
+	installer := b.bootFromCD(t, redfish.BootOnce)
+	b.waitForFirstBoot(t)
+	b.triggerGuestAction(t, "reboot")
+	poll.Until(t, hasRecorded.Load, testwait.Timeout, time.Millisecond)
+	stop()
+	b, _ = s.startReplicaWith(t, loopbackMedia)
+	b.requireBootFromDiskAfter(t, installer)
+}
+
 func TestFailedRestartIsRepeated(t *testing.T) {
 	t.Parallel()
 	s := startOldCluster(t)
-	b, _ := s.startReplicaWith(t, loopbackMedia)
+	var cannotHalt atomic.Bool
+	b, _ := s.startReplicaWith(t, loopbackMedia, interceptWrites(func(body string) bool {
+		return cannotHalt.Load() && strings.Contains(body, "/spec/runStrategy")
+	}))
 	installer := b.bootFromCD(t, redfish.BootOnce)
+	cannotHalt.Store(true)
 	s.Faults().Add(sim.Rule{Resource: "virtualmachines/restart", Status: 503, Times: 1})
 	b.triggerGuestAction(t, "reboot")
 	b.requireBootFromDiskAfter(t, installer)

@@ -20,8 +20,8 @@ func BootHistory(m *model.Machine) bootlog.History {
 // RecordBoot returns the patch that stores what a boot in the log of the installer's VMI shows. It is empty if that is
 // nothing new.
 //
-// restart is true if the boot repeats an installer that must run only once. The caller restarts the VM only if its patch
-// has succeeded, so that one replica does, and only if the boot has just begun.
+// restart is true if the boot repeats an installer that must run only once. The caller restarts the VM only together with
+// its patch or after it, so that one replica does, and only if the boot has just begun.
 func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
 	known := m.InstallerBoot()
 	if !m.ShouldFollowLog() || !m.WatchesReboots() || boot.Source == "" || !boot.At.After(known.LastBoot()) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // restart replaces the VMI, so that template changes apply. It starts a stopped VM, and does nothing between two VMIs.
@@ -17,7 +18,7 @@ func (r resetPlanner) restart(force bool) Plan {
 	case !m.IsActive(), m.IsStopping() && !shortensShutdown:
 		return r.powerOn()
 	case m.VM.RunStrategy == model.Once:
-		return r.deferStart(r.haltCalls(force)...)
+		return r.deferStart(append(r.withdrawCalls(), r.haltCalls(force)...)...)
 	case m.IsStopping() && m.VM.RunStrategy == model.Always:
 		p := Plan{Calls: r.forceRestartCalls(), IsVisible: r.restartVisible()}
 		if m.IsStartPending() {
@@ -44,6 +45,19 @@ func (r resetPlanner) restartRunning(force bool) Plan {
 	default:
 		return Plan{Calls: append([]Call{{Verb: RequestStart}}, r.killCalls(force)...)} // the response shows the request
 	}
+}
+
+// RestartInstaller returns the calls that store the patch of [RecordBoot] and replace the VMI, or nil if the VM cannot be
+// halted. No replica acts on a boot that is recorded, so the write that records it also halts the VM and stores its start.
+//
+// Unlike a client's restart, it is not refused for a failed medium: the installer would overwrite the disk.
+func RestartInstaller(m *model.Machine, boot Patch, in ResetInput) []Call {
+	r := resetPlanner{m: m, resetType: redfish.ResetForceRestart, ResetInput: in}
+	canStartAgain := !m.IsMigratingVolumes() && !m.NeedsManualRecovery() && m.VM.RunStrategy != model.WaitAsReceiver
+	if !r.canHalt() || !canStartAgain {
+		return nil
+	}
+	return r.startLater(append(patchCalls(boot), r.stopCallsBeforeStart(true)...)...)
 }
 
 // stopCallsBeforeStart is powerOff without cancelling the pending start. It sets Halted if it can, because the stop and the

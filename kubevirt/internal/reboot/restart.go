@@ -43,11 +43,16 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	})
 }
 
-// recordAndRestart restarts only after it has written the record. The patch tests the old record, so one replica wins.
+// recordAndRestart never restarts before it has written the record. The patch tests the old record, so one replica wins.
 func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) (err error) {
 	patch, restart := plan.RecordBoot(m, boot)
 	if restart {
 		if restart, err = f.hasJustStarted(ctx, m, boot); err != nil {
+			return err
+		}
+	}
+	if restart {
+		if halted, err := f.recordAndHalt(ctx, m, patch); halted || err != nil {
 			return err
 		}
 	}
@@ -61,6 +66,25 @@ func (f *follower) recordAndRestart(ctx context.Context, m *model.Machine, boot 
 		f.Logger.Warn("failed to restart the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
 	}
 	return nil
+}
+
+// recordAndHalt begins a restart that any replica can finish. It returns an error only for a conflict: a VM that cannot be
+// halted, as during a snapshot, may still be restarted.
+func (f *follower) recordAndHalt(ctx context.Context, m *model.Machine, record plan.Patch) (halted bool, err error) {
+	calls := plan.RestartInstaller(m, record, f.ResetInput(ctx, m))
+	if len(calls) == 0 {
+		return false, nil
+	}
+	_, err = f.Execute(ctx, m, calls)
+	if err == nil {
+		f.reportRestart(m)
+		return true, nil
+	}
+	if kubeapi.IsConflict(err) {
+		return false, err
+	}
+	f.Logger.Info("failed to halt the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
+	return false, nil
 }
 
 // hasJustStarted reports whether the boot is still the current one and at most maxRestartDelay old. It asks the kubelet
