@@ -17,6 +17,8 @@ type action struct {
 	power wish
 	// setsBoot is true for a change of the boot settings.
 	setsBoot bool
+	// setsCD is true for a change of the image in the CD.
+	setsCD bool
 }
 
 func (a *action) String() string { return a.name }
@@ -40,7 +42,7 @@ func override(enabled redfish.BootOverrideEnabled, target redfish.BootSource) *a
 }
 
 func bootImage(resetType redfish.ResetType, power wish) *action {
-	return &action{name: "BootImage with " + string(resetType), plan: planBootImage(resetType), power: power}
+	return &action{name: "BootImage with " + string(resetType), plan: planBootImage(resetType), power: power, setsCD: true}
 }
 
 func setStrategy(to model.RunStrategy, power wish) *action {
@@ -65,7 +67,7 @@ func guest(name string, change func(*world)) *action {
 var (
 	forceOff     = reset(redfish.ResetForceOff, wishOff)
 	forceRestart = reset(redfish.ResetForceRestart, wishRestart)
-	insert       = &action{name: "InsertMedia", plan: planInsert}
+	insert       = &action{name: "InsertMedia", plan: planInsert, setsCD: true}
 	oncePxe      = override(redfish.BootOnce, redfish.BootPxe)
 )
 
@@ -78,7 +80,7 @@ var allActions = []*action{
 	override(redfish.BootOnce, redfish.BootCd),
 	override(redfish.BootContinuous, redfish.BootHdd),
 	insert,
-	{name: "EjectMedia", plan: planEject},
+	{name: "EjectMedia", plan: planEject, setsCD: true},
 	bootImage(redfish.ResetOn, wishOn),
 	bootImage(redfish.ResetForceRestart, wishRestart),
 	{name: "DELETE the task of BootImage", plan: planCancel},

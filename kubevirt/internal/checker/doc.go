@@ -10,10 +10,15 @@
 //	replica_test.go   the replicas: their caches, their work in progress and their faults
 //	server_test.go    how they call the planners
 //	kubevirt_test.go  the API server, virt-api, virt-controller and the node; contract_test.go checks them
-//	observer_test.go  the invariants
+//	observer_test.go  the invariants; observer_boot_test.go has those about images and installers
+//	reset_test.go     searches that begin with each reset type in each state
 //	mutation_test.go  deliberate faults that the search must find
 //	key_test.go       when two states count as the same
 //
+// It links packages plan, model, render and bootlog, but not apply, store, media, reboot or kubevirt with its
+// lifecycle.go, so it finds no fault in those. replica_test.go and server_test.go stand in for them, without the
+// fallbacks after a refused call, such as the deletion of the pod after a failed stop.
+//
 // It leaves out what other tests cover: concurrent Redfish requests (test/history), hotplugging, local volumes,
-// snapshots, admission webhooks and legacy state.
+// snapshots (but for ForceOff), admission webhooks and legacy state.
 package checker

@@ -127,6 +127,13 @@ func documentOf(c content) *document {
 	})
 }
 
+// machine has only the VM, for reading its records.
+func (d *document) machine() *model.Machine {
+	m := &model.Machine{Key: d.vm.Key}
+	m.SetParsedVM(d.vm, d.records)
+	return m
+}
+
 const annotationsPath = "/metadata/annotations/"
 
 // annotationFields maps the JSON pointer of each annotation to its field in [model.Annotations].

@@ -192,7 +192,7 @@ func (k *keyWriter) vmi(vmi *vmiState) {
 	k.counter(generationCounter, vmi.generation)
 	k.text(vmi.phase)
 	k.number(uint64(vmi.grace))
-	k.flags(vmi.deleted, vmi.killed, vmi.runningSince.IsZero())
+	k.flags(vmi.deleted, vmi.killed, vmi.paused, vmi.runningSince.IsZero())
 	if len(vmi.log) > 0 { // only an installer's age matters
 		k.time(vmi.runningSince)
 	}

@@ -37,6 +37,7 @@ type vmiState struct {
 	phase      string
 	grace      int64
 	deleted    bool
+	paused     bool
 	// killed is true once the launcher pod is deleted.
 	killed       bool
 	created      time.Time
@@ -54,6 +55,18 @@ func (v vmiState) isFinal() bool {
 func (v vmiState) isActive() bool  { return v.exists() && !v.isFinal() }
 func (v vmiState) isRunning() bool { return v.phase == model.PhaseRunning }
 func (v vmiState) uid() string     { return vmiPrefix + strconv.Itoa(v.number) }
+
+// powerState is for a VM at rest.
+func (v vmiState) powerState() redfish.PowerState {
+	switch {
+	case !v.isActive():
+		return redfish.PowerOff
+	case v.paused:
+		return redfish.PowerPaused
+	default:
+		return redfish.PowerOn
+	}
+}
 
 const vmiPrefix = "vmi-"
 
@@ -238,6 +251,16 @@ func (c *cluster) restart(force bool) error {
 	return nil
 }
 
+// setPaused is the subresources pause and unpause.
+func (c *cluster) setPaused(paused bool) error {
+	if !c.vmi.isRunning() || c.vmi.paused == paused {
+		return errConflict
+	}
+	c.vmi.paused = paused
+	c.touchVMI()
+	return nil
+}
+
 // isNextRequest reports whether KubeVirt would act on the request now. It handles them in order.
 func (c *cluster) isNextRequest(r model.ChangeRequest) bool {
 	return len(c.vm.requests) > 0 && c.vm.requests[0] == r
@@ -362,6 +385,7 @@ func (c *cluster) isShuttingDown() bool {
 
 func (c *cluster) endGuest(phase string) {
 	c.vmi.phase = phase
+	c.vmi.paused = false
 	c.vmi.booted = ""
 	c.vmi.log = nil
 	c.touchVMI()
@@ -402,6 +426,9 @@ func (v vmiState) object() *model.VMI {
 		Hardware: v.template.hardware, Phase: v.phase, RunningSince: v.runningSince,
 	}
 	vmi.Hardware.GracePeriod = v.grace
+	if v.paused {
+		vmi.Conditions = model.PackConditions(model.Condition{Kind: "Paused", Status: "True"})
+	}
 	if v.deleted {
 		vmi.Deleted = start
 	}

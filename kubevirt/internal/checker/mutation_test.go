@@ -13,9 +13,38 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 )
 
+// mutation puts a deliberate fault into a planner.
+type mutation func(planner) planner
+
+// inCalls returns a mutation of the calls of every plan.
+func inCalls(change func([]plan.Call) []plan.Call) mutation {
+	return func(original planner) planner {
+		return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+			p, ok := original(w, j, m)
+			p.Calls = change(p.Calls)
+			return p, ok
+		}
+	}
+}
+
+// overlooking returns a mutation in which the job with that name does not see the annotations that hide removes.
+func overlooking(name string, hide func(*model.Annotations)) mutation {
+	return func(original planner) planner {
+		return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+			if j.name == name {
+				vm := *m.VM
+				hide(&vm.Annotations)
+				m = new(*m)
+				m.SetVM(&vm)
+			}
+			return original(w, j, m)
+		}
+	}
+}
+
 // inPendingStarts returns a mutation of every pending start that a plan writes.
-func inPendingStarts(change func(*record.PendingStart)) func([]plan.Call) []plan.Call {
-	return func(calls []plan.Call) []plan.Call {
+func inPendingStarts(change func(*record.PendingStart)) mutation {
+	return inCalls(func(calls []plan.Call) []plan.Call {
 		for i, call := range calls {
 			if call.PendingStart != nil {
 				calls[i].PendingStart = new(*call.PendingStart)
@@ -23,13 +52,13 @@ func inPendingStarts(change func(*record.PendingStart)) func([]plan.Call) []plan
 			}
 		}
 		return calls
-	}
+	})
 }
 
 // A search that finds nothing proves little, unless it finds each safeguard missing.
 func TestSearchFindsDeliberateFaults(t *testing.T) {
 	for name, tc := range map[string]struct {
-		mutate func([]plan.Call) []plan.Call
+		mutate mutation
 		scope  scope
 		want   string
 	}{
@@ -46,45 +75,71 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 			scope{bound{racing: 1}, "Once VM: running; with reb", ""}, startEndsOn,
 		},
 		"a restart stores its start last": {
-			func(calls []plan.Call) []plan.Call {
+			inCalls(func(calls []plan.Call) []plan.Call {
 				if len(calls) > 1 && calls[0].Verb == plan.SetStrategy {
 					calls[0].PendingStart = nil
 				}
 				return calls
-			},
+			}),
 			scope{bound{racing: 1, faults: 1}, "Once VM: running; with reb", ""}, interruptedEndsOn,
 		},
 		"a start is requested without its last run": {
-			func(calls []plan.Call) []plan.Call {
+			inCalls(func(calls []plan.Call) []plan.Call {
 				storesOnlyLastRun := len(calls) == 1 && calls[0].Verb == plan.Annotate && strings.HasPrefix(calls[0].PendingStart.LastRun, vmiPrefix)
 				if storesOnlyLastRun {
 					return []plan.Call{{Verb: plan.RequestStart}}
 				}
 				return calls
-			},
+			}),
 			scope{bound{racing: 2}, "Manual VM: running an installer; with reb", "powers off"}, oneGuestPerStart,
 		},
 		"a stop does not save the run strategy": {
-			func(calls []plan.Call) []plan.Call {
+			inCalls(func(calls []plan.Call) []plan.Call {
 				for i := range calls {
 					calls[i].SavedStrategy = ""
 				}
 				return calls
-			},
+			}),
 			scope{bound{calm: 1}, "Once VM: running; with reb", ""}, strategyReturns,
 		},
 		"a hold never ends": {
-			func(calls []plan.Call) []plan.Call {
+			inCalls(func(calls []plan.Call) []plan.Call {
 				return slices.DeleteFunc(calls, func(c plan.Call) bool { return c.RunStrategy == model.Always && c.PendingStart == nil })
-			},
+			}),
 			scope{bound{calm: 1}, "Always VM: running an installer; with reb", ""}, recordsEnd,
+		},
+		"On does not wait for the import": {
+			overlooking("On", func(a *model.Annotations) { a.MediaCd = "" }),
+			scope{bound{racing: 1}, "Always VM: off, importing; with reb", "^On"}, imageBoots,
+		},
+		"ForceOff ignores a hold": {
+			overlooking("ForceOff", func(a *model.Annotations) { a.Hold = "" }),
+			holdScope, stopHolds,
+		},
+		"the log follower never restarts an installer": {
+			func(original planner) planner {
+				return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+					if j.name != "log follower" {
+						return original(w, j, m)
+					}
+					patch, _ := plan.RecordBoot(m, w.replicas[j.replica].follower.history.Current())
+					return patchPlan(patch), true
+				}
+			},
+			scope{bound{racing: 1}, "Always VM: running an installer; without reb", "reboots"}, installerRunsOnce,
+		},
+		"Terminate is never set": {
+			inCalls(func(calls []plan.Call) []plan.Call {
+				for i, call := range calls {
+					calls[i].Patch.Spec = slices.DeleteFunc(call.Patch.Spec, func(op plan.Operation) bool { return op.Path == plan.PolicyPath })
+				}
+				return calls
+			}),
+			scope{bound{racing: 1}, "Always VM: running an installer; with the legacy", "reboots"}, installerRunsOnce,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSearch(t, tc.scope)
-			for i := range s.initial {
-				s.initial[i].mutate = tc.mutate
-			}
+			s := newSearch(t, tc.scope, tc.mutate)
 			s.until = tc.want
 			s.run()
 			require.Contains(t, s.traces, tc.want, s.report())

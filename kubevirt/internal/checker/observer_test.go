@@ -19,7 +19,9 @@ const (
 	restartReplaces   = "a restart replaces the guest"
 	taskNeedsCause    = "a task is cancelled or fails only because of something that came later"
 	installerEndsOn   = "a VM starts again after its installer's reboot"
-	installerRunsOnce = "a one-time boot runs an installer once, or the System warns"
+	installerRunsOnce = "a one-time boot runs an installer once; where nothing can ensure that, the System warns"
+	imageBoots        = "a requested image boots, or its task fails"
+	powerStateIsTrue  = "at rest, PowerState says what the guest does"
 	recordsEnd        = "every record ends"
 	strategyReturns   = "the user's run strategy returns"
 	serverComesToRest = "the server comes to rest"
@@ -50,12 +52,17 @@ type observer struct {
 	// restoresGuest is true if a guest must also run after a failure of that task.
 	restoresGuest bool
 
+	// image is what a guest has yet to do with the image in the CD, because of a reset.
+	image imageUse
+	// hasActionBooted is true once a guest has booted the image of the BootImage that is running.
+	hasActionBooted bool
+
 	// installs is how many more times an installer may run.
 	installs int
 	// isInstallerNew is true from the boot of an installer until the server has had time to act.
 	isInstallerNew bool
-	// warned is true if every replica's System warned at that boot.
-	warned bool
+	// wasExcused is what isRepeatExcused said at that boot.
+	wasExcused bool
 	// isStopTraceless is true after an administrator's stop of which nothing remains once the VMI is gone.
 	isStopTraceless bool
 }
@@ -81,6 +88,7 @@ func (o *observer) allowAnotherStart() {
 func (o *observer) expectNothing() {
 	o.mustRun = ""
 	o.replaced = ""
+	o.image = imageUnused
 }
 
 func (o *observer) expectOff() {
@@ -93,6 +101,9 @@ func (o *observer) expectOff() {
 // observeRequest is called before a request's first write, which may take effect whatever the response is.
 func (w *world) observeRequest(j *job) {
 	w.mayFail = true
+	if j.action.setsBoot || j.action.setsCD {
+		w.image = imageUnused
+	}
 	switch {
 	case j.action.power == wishOff, j.action.setsBoot && w.mustRun == installerEndsOn:
 		w.expectNothing()
@@ -128,6 +139,7 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 		if power == wishRestart && j.wasRunning {
 			w.replaced = j.firstVMI
 		}
+		w.expectImage(j)
 	}
 }
 
@@ -246,6 +258,7 @@ func (w *world) observeChange(before *cluster) {
 		}
 	}
 	if w.vm.document != before.vm.document {
+		w.observeBootAction(before)
 		w.observeTask()
 	}
 }
@@ -263,29 +276,6 @@ func (w *world) observeNewVMI() {
 	}
 }
 
-// observeReboot is called when a guest has rebooted within its VMI. The server may replace an installer's.
-func (w *world) observeReboot() {
-	w.observeBoot()
-	if w.isInstallerNew && !w.mustBeOff {
-		w.allowAnotherStart()
-		w.mayFail = true
-		w.restoresGuest = false // that start has a task of its own, which an import can fail
-	}
-}
-
-func (w *world) observeBoot() {
-	w.isInstallerNew = w.vmi.booted != redfish.BootHdd
-	w.warned = w.isInstallerNew && w.warns()
-}
-
-// warns reports whether the System has a warning on every replica.
-func (w *world) warns() bool {
-	return !slices.ContainsFunc(w.replicas[:], func(r replica) bool {
-		system := render.System(r.Machine, render.Input{Now: w.now, Capabilities: &w.setup.caps, PVCSize: func(model.Key) int64 { return 0 }})
-		return !slices.ContainsFunc(system.Status.Conditions, func(c redfish.Condition) bool { return c.Severity == redfish.HealthWarning })
-	})
-}
-
 // observeTask follows the task of the last start, which may also be one that no request has returned.
 func (w *world) observeTask() {
 	if w.task != "" {
@@ -299,8 +289,7 @@ func (w *world) observeTask() {
 }
 
 func (w *world) observeTaskEnd() {
-	m := &model.Machine{Key: w.vm.vm.Key}
-	m.SetParsedVM(w.vm.vm, w.vm.records)
+	m := w.vm.machine()
 	state := redfish.TaskCancelled // if another task has replaced it
 	for _, task := range render.Tasks(m, w.now) {
 		if strings.HasSuffix(string(task.ID), "."+w.task) {
@@ -338,14 +327,10 @@ func (w *world) observeIdle() *world {
 	next := *w
 	m := w.replicas[1].Machine
 	if w.isInstallerNew && w.vmi.isRunning() && !w.vmi.deleted {
-		if w.installs == 0 && !w.warned && !w.warns() {
-			next.broken = installerRunsOnce
-			next.tell("the installer overwrites the disk")
-		}
-		next.installs = max(w.installs-1, 0)
+		next.observeInstallation()
 	}
 	next.isInstallerNew = false
-	next.warned = false
+	next.wasExcused = false
 	if !isOnce(m.Boot) {
 		next.installs = 0
 	}
@@ -364,6 +349,7 @@ func (w *world) observeIdle() *world {
 func (w *world) observeEnd() *world {
 	next := *w
 	m := w.replicas[1].Machine
+	power, _ := render.PowerState(m, w.now)
 	switch {
 	case w.mustBeOff && w.vmi.isActive():
 		next.broken = stopEndsOff
@@ -371,6 +357,10 @@ func (w *world) observeEnd() *world {
 		next.broken = w.mustRun
 	case w.vmi.isActive() && w.vmi.uid() == w.replaced:
 		next.broken = restartReplaces
+	case w.image != imageUnused:
+		next.broken = imageBoots
+	case power != w.vmi.powerState():
+		next.broken = powerStateIsTrue
 	case hasOpenRecord(m):
 		next.broken = recordsEnd
 	case !w.hasUsersStrategy(m):

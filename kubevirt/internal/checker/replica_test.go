@@ -61,12 +61,15 @@ func (old *cache) live(c *cluster) *cache {
 // volumeNames is by sequence number, because all media have the same ID.
 var volumeNames = memo[int64, string]{}
 
+func volumeName(vm *model.VM, medium *model.Medium) string {
+	return volumeNames.get(medium.Insertion, func() string { return model.VolumeName(vm.UID, redfish.MediaCd, medium) })
+}
+
 func volumesOf(m *model.Machine, c *cluster) (volumes []*model.Volume) {
 	phases := [...]string{importRunning: "ImportInProgress", importSucceeded: model.VolumeSucceeded, importFailed: model.VolumeFailed}
 	for _, medium := range importedMedia(m) {
-		name := volumeNames.get(medium.Insertion, func() string { return model.VolumeName(m.VM.UID, redfish.MediaCd, medium) })
 		volumes = append(volumes, &model.Volume{
-			Meta:  model.Meta{Key: m.Sibling(name), Created: medium.Since},
+			Meta:  model.Meta{Key: m.Sibling(volumeName(m.VM, medium)), Created: medium.Since},
 			Owner: m.Key, OwnerUID: m.VM.UID, Device: redfish.MediaCd, Insertion: medium.Insertion, Phase: phases[c.imports[medium.Insertion]],
 		})
 	}
@@ -195,8 +198,6 @@ type planner func(w *world, j *job, m *model.Machine) (p plan.Plan, ok bool)
 type job struct {
 	name    string
 	planner planner
-	// then, unless nil, plans what follows the success of the calls.
-	then    planner
 	replica int
 	// action is nil for background work.
 	action *action
@@ -323,8 +324,6 @@ func (w *world) runJob(s slot, j *job, f fault) {
 		j.sent++
 	}
 	switch {
-	case err == nil && j.sent == len(j.plan.Calls) && j.then != nil:
-		*j = job{name: j.name + "'s restart", planner: j.then, replica: j.replica, usesCache: true, firstVMI: j.firstVMI}
 	case err == nil && j.sent == len(j.plan.Calls):
 		w.endJob(s, true)
 	case err == nil:
@@ -345,10 +344,11 @@ func (w *world) planJob(j *job) (ok bool) {
 	j.plannedAt = w.now
 	j.written = r.vm
 	j.sent = 0
-	j.plan, ok = j.planner(w, j, r.Machine)
+	decide := j.planner
 	if w.mutate != nil {
-		j.plan.Calls = w.mutate(j.plan.Calls)
+		decide = w.mutate(decide)
 	}
+	j.plan, ok = decide(w, j, r.Machine)
 	return ok
 }
 
@@ -407,6 +407,8 @@ func (w *world) send(j *job, call plan.Call, ops []plan.Operation) error {
 			return err
 		}
 		return nil
+	case plan.Pause, plan.Unpause:
+		return w.setPaused(call.Verb == plan.Pause)
 	case plan.DeleteLauncher:
 		if w.vmi.number == j.planned.vmi.number && w.vmi.isActive() {
 			w.vmi.killed = true
@@ -456,7 +458,7 @@ func (k *keyWriter) job(j *job) {
 	k.text(j.name)
 	k.name(j.firstVMI)
 	k.name(j.taskID)
-	k.flags(j.then == nil, j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
+	k.flags(j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
 	if j.planned != nil {
 		k.cache(j.planned)
 		k.time(j.plannedAt)

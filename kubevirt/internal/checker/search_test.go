@@ -58,12 +58,12 @@ type visit struct {
 	node int32
 }
 
-func newSearch(t *testing.T, sc scope) *search {
+func newSearch(t *testing.T, sc scope, mutate mutation) *search {
 	t.Helper()
-	s := &search{byKey: map[uint64]int32{}, traces: map[string]string{}}
+	s := &search{}
 	actions := matching(t, allActions, sc.actions)
 	for _, setup := range matching(t, allSetups(), sc.setups) {
-		s.initial = append(s.initial, newWorld(setup, actions, sc.bound))
+		s.initial = append(s.initial, newWorld(setup, actions, sc.bound, mutate))
 	}
 	return s
 }
@@ -81,6 +81,8 @@ func matching[T fmt.Stringer](t *testing.T, all []T, pattern string) []T {
 const maxDepth = 150
 
 func (s *search) run() {
+	s.byKey = map[uint64]int32{}
+	s.traces = map[string]string{}
 	var level []visit
 	for i, w := range s.initial {
 		level, _ = s.add(level, &w, node{parent: -1, choice: int16(i)})
@@ -180,6 +182,16 @@ func (s *search) report() string {
 	return report.String()
 }
 
+// check runs the search, and fails the test if an invariant is broken.
+func (s *search) check(t *testing.T) {
+	t.Helper()
+	s.run()
+	t.Logf("%d states from %d setups", len(s.byKey), len(s.initial))
+	if len(s.traces) > 0 {
+		t.Fatal(s.report())
+	}
+}
+
 // scope is one search.
 type scope struct {
 	bound bound
@@ -191,15 +203,18 @@ const powerActions = "^(On|Force|Graceful|BootImage|virtctl stop)"
 
 // docs/develop/testing.md has the numbers of states.
 var (
+	// It takes two actions to get a held VM that is off, and a third to ask something of it.
+	holdScope  = scope{bound{calm: 3}, "Always VM: running an installer; with reb", "^(On|Force|Graceful|virtctl stop)|Hdd|powers off"}
 	fastScopes = []scope{
 		{bound: bound{calm: 2}, setups: "(Always|Manual).*with reb"},
+		holdScope,
 		{bound: bound{racing: 1}},
 		{bound: bound{racing: 1, faults: 1}, setups: "Always VM: running; with reb|Manual VM: (off, importing|running an installer); with reb"},
 	}
 	soakScopes = []scope{
 		{bound: bound{calm: 2}},
 		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
-		{bound: bound{racing: 2}},
+		{bound: bound{racing: 2}, setups: "with(out)? reb|legacy"},
 		{bound: bound{racing: 1, faults: 1}},
 		{bound: bound{racing: 3}, setups: "VM: running; with reb", actions: powerActions},
 		{bound: bound{calm: 1, racing: 1, faults: 1}, setups: "Always VM: running; with reb", actions: powerActions},
@@ -227,12 +242,7 @@ func TestLifeCycleKeepsItsInvariants(t *testing.T) {
 	}
 	for _, scope := range scopes {
 		t.Run(scope.bound.String(), func(t *testing.T) {
-			s := newSearch(t, scope)
-			s.run()
-			t.Logf("%d states from %d setups", len(s.byKey), len(s.initial))
-			if len(s.traces) > 0 {
-				t.Fatal(s.report())
-			}
+			newSearch(t, scope, nil).check(t)
 		})
 	}
 }

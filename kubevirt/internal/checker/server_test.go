@@ -191,17 +191,8 @@ func planLoggedBoot(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
 		return plan.Plan{}, true
 	}
 	patch, restart := plan.RecordBoot(m, f.history.Current())
-	p := patchPlan(patch)
 	if restart && w.isInstallerNew {
-		j.then = planInstallerRestart
+		return plan.Plan{Calls: plan.RestartInstaller(m, patch, w.resetInput(j, m))}, true
 	}
-	return p, true
-}
-
-// planInstallerRestart restarts the VMI whose log has shown a reboot, unless somebody has stopped it.
-func planInstallerRestart(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
-	if !m.ShouldFollowLog() || m.VMI.UID != j.firstVMI {
-		return plan.Plan{}, true
-	}
-	return plan.Reset(m, redfish.ResetForceRestart, w.resetInput(j, m)), true
+	return patchPlan(patch), true
 }

@@ -26,6 +26,9 @@ var platforms = []*platform{
 	{"with the legacy role", model.Capabilities{RebootPolicy: true, ConsoleLog: true}, plan.PowerPermissions{DeletePods: true}},
 }
 
+// barePlatform differs from the others only at an installer's reboot, so it has one setup.
+var barePlatform = &platform{"with neither rebootPolicy nor a log", model.Capabilities{}, allPermissions}
+
 // setup is a state that a search begins in.
 type setup struct {
 	*platform
@@ -48,7 +51,7 @@ func allSetups() (setups []setup) {
 				setup{p, strategy, "running an installer", []*action{oncePxe, forceRestart}})
 		}
 	}
-	return setups
+	return append(setups, setup{barePlatform, model.Always, "running an installer", []*action{oncePxe, forceRestart}})
 }
 
 // world is a state of the search. A copy shares nothing that a step changes.
@@ -65,15 +68,15 @@ type world struct {
 	left     bound
 	isRacing bool
 	// mutate, unless nil, puts a deliberate fault into every plan.
-	mutate func([]plan.Call) []plan.Call
+	mutate mutation
 	// acted identifies the sequence of actions that the search has first reached the state with.
 	acted uint64
 	// story is nil, unless a trace is being written.
 	story []string
 }
 
-func newWorld(s setup, actions []*action, b bound) world {
-	w := &world{setup: &s, cluster: newCluster(s.strategy), observer: observer{strategy: s.strategy, starts: 1}}
+func newWorld(s setup, actions []*action, b bound, mutate mutation) world {
+	w := &world{setup: &s, cluster: newCluster(s.strategy), observer: observer{strategy: s.strategy, starts: 1}, mutate: mutate}
 	if s.strategy == model.Manual || s.strategy == model.RerunOnFailure {
 		w.setRequests(startRequest)
 	}

@@ -2,7 +2,6 @@ package plan
 
 import (
 	_ "embed"
-	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -87,25 +86,6 @@ func TestForceOffReachesThePodOfAFailedVMI(t *testing.T) {
 	}
 	require.Equal(t, "kill", forceOff(duringSnapshot))
 	require.Equal(t, "Halted(Manual)+kill", forceOff(func(m *model.Machine) { m.VM.Deleted = modeltest.Noon }))
-}
-
-// The model starts a new VMI whenever KubeVirt would.
-func TestStopDuringASnapshotIsPostponedOrFinal(t *testing.T) {
-	for _, run := range modeltest.RunStrategies {
-		for state := range modeltest.States {
-			for _, allowed := range []PowerPermissions{allPermissions, {Stop: true}, {}} {
-				c := newClusterModel(run, state)
-				c.vm.Optional = &model.OptionalFields{Snapshot: "nightly"}
-				c.syncStore()
-				p := c.reset(t, redfish.ResetForceOff, allowed)
-				require.Equal(t, run, c.vm.RunStrategy)
-				if p.Postponement == "" && p.Rejection == "" {
-					c.converge(t, rand.New(rand.NewPCG(1, 1)))
-					require.False(t, c.hasActiveVMI(), "%s %s %+v: %s", run, state, allowed, formatPlan(p))
-				}
-			}
-		}
-	}
 }
 
 func TestBackgroundStepsWaitForSnapshotsAndRestores(t *testing.T) {

@@ -3,7 +3,6 @@ package plan
 import (
 	_ "embed"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -160,14 +159,6 @@ func TestStopDropsAStaleSavedStrategy(t *testing.T) {
 		m := modeltest.Machine(model.Always, "running", func(m *model.Machine) { m.VM.Annotations.StoppedRunStrategy = model.Manual })
 		require.Equal(t, want, formatPlan(Reset(m, resetType, defaultResetInput)))
 	}
-	c := newClusterModel(model.Always, "running")
-	c.vm.Annotations.StoppedRunStrategy = model.Manual
-	c.syncStore()
-	c.reset(t, redfish.ResetForceOff, allPermissions)
-	c.converge(t, rand.New(rand.NewPCG(1, 1)))
-	c.reset(t, redfish.ResetOn, allPermissions)
-	c.converge(t, rand.New(rand.NewPCG(1, 1)))
-	require.Equal(t, model.Always, c.machine().VM.RunStrategy)
 }
 
 // A failure after the first call must not lose the start, and the reconciler must not act before the last one.

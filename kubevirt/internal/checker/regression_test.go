@@ -1,0 +1,23 @@
+package checker
+
+import (
+	"testing"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// These searches are deeper than the others of make test, and have only the actions that one race needs.
+
+func TestInstallerIsRestartedDespiteAFault(t *testing.T) {
+	newSearch(t, scope{bound{racing: 1, faults: 1}, "Always VM: running an installer; without reb", "reboots"}, nil).check(t)
+}
+
+func TestInstallerIsRestartedDespiteAFailedImport(t *testing.T) {
+	newSearch(t, scope{bound{calm: 4}, "Always VM: running an installer; without reb", "Once Cd|Insert|reboots"}, nil).check(t)
+}
+
+func TestBootImageFailsIfAnotherOverrideWins(t *testing.T) {
+	s := newSearch(t, scope{bound{racing: 2}, "Always VM: off; with reb", "BootImage with On|Hdd"}, nil)
+	s.initial[0].actions = append(s.initial[0].actions, oncePxe, override(redfish.BootOnce, redfish.BootHdd))
+	s.check(t)
+}
