@@ -14,7 +14,7 @@ import (
 // sampleValues has a value of each flag type. The help shows placeholders in place of types, so a type is checked by
 // parsing its sample.
 var sampleValues = map[string]string{
-	"bool": "false", "int": "3", "int64": "5000000000", "duration": "1m30s", "quantity": "3Gi",
+	"bool": "false", "int": "3", "uint16": "9000", "int64": "5000000000", "duration": "1m30s", "quantity": "3Gi",
 	"string": "text", "strings": "a,b", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
 }
 

@@ -22,6 +22,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
+	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -60,8 +61,27 @@ func restoreCluster(t *testing.T, r release) *cluster {
 			patch := map[string]any{"metadata": map[string]any{"ownerReferences": object.GetOwnerReferences()}}
 			require.Equal(t, http.StatusOK, send(t, http.MethodPatch, c.url+objectPath(object), mergePatch, patch).status)
 		}
+		c.restoreUnseededState(t, object)
 	}
 	return c
+}
+
+// restoreUnseededState adds what records refer to, and what the simulator does not take from a seed.
+func (c *cluster) restoreUnseededState(t *testing.T, object *unstructured.Unstructured) {
+	t.Helper()
+	url := c.url + objectPath(object)
+	if status := object.Object["status"]; status != nil && object.GetKind() == "VirtualMachine" {
+		step{Body: map[string]any{"status": status}}.write(t, http.MethodPatch, url+"/status", mergePatch)
+	}
+	if object.GetDeletionTimestamp() != nil && object.GetKind() == "PersistentVolumeClaim" {
+		step{}.write(t, http.MethodDelete, url, nil)
+	}
+	if generation := object.GetAnnotations()[virtv1.VirtualMachineGenerationAnnotation]; generation != "" {
+		annotations := map[string]any{virtv1.VirtualMachineGenerationAnnotation: generation}
+		step{Body: map[string]any{"metadata": map[string]any{"annotations": annotations}}}.write(t, http.MethodPatch, url, mergePatch)
+		isObserved := map[string]any{"status": map[string]any{"observedGeneration": decode[any](t, generation)}}
+		step{Contains: isObserved, Status: http.StatusOK}.read(t, c.url+vmPath(object), nil)
+	}
 }
 
 // readFixture returns a fixture as if it had just been captured on this cluster.

@@ -25,10 +25,12 @@
 //     controller-scenarios.yaml says how the controller and the commands continue from them. See step for the format.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
+// The objects of cec4f179 have every record and field that it added, and leave most unchanged ones to 52769e8.
+//
 // Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario expects them
 // to be in force. The toleration drain-deadlock is missing, because it is on a launcher pod, which the simulator recreates.
 //
-// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit 52769e8, to catch
+// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit cec4f179, to catch
 // accidental changes; added flags and commands pass. To accept a rewording, or to record a command after adding its
 // heading, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
 //

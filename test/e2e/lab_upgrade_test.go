@@ -44,10 +44,16 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	require.Equal(t, running, r.runningVMIs(t))
 }
 
-// This release confines the server already, and its server has generated the admin password.
+// These releases confine the server already, and their server has generated the admin password.
 func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
+	for _, commit := range []string{"52769e8", "cec4f179"} {
+		t.Run(commit, func(t *testing.T) { upgradeFromConfinedRelease(t, commit) })
+	}
+}
+
+func upgradeFromConfinedRelease(t *testing.T, commit string) {
 	yieldShippedRole(t)
-	source, program := BuildRelease(t, "52769e8")
+	source, program := BuildRelease(t, commit)
 	r := newRelease(t)
 	first := r.installRelease(t, source, program)
 	running := r.runningVMIs(t)
