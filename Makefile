@@ -27,7 +27,7 @@ FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlpla
 # The program that the tests start. Without it, each package builds its own.
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 # The packages in which concurrent requests share state. CI runs these under the race detector, and the controllers on the lab.
-CONCURRENT = ./redfish ./auth/... ./controlplane/guard ./kubevirt/imagesource ./kubevirt/notify \
+CONCURRENT = ./redfish ./auth/... ./controlplane/guard ./internal/imagesource ./kubevirt/notify \
 	$(addprefix ./internal/,audit coalesce logging permission) \
 	$(addprefix ./kubevirt/internal/,apply informer kubeapi media recorder secretstore store)
 # Most of the backend's tests send one request at a time. CI runs only these under the race detector, and `make race` all.

@@ -53,6 +53,7 @@ type Options struct {
 	// also gives a reset that long to read the other members of a control plane for its quorum warning.
 	ShowTimeout time.Duration
 	// LookTimeout limits the probe of an image URL during a request; default 800 ms, to respond within a second.
+	// A request that has a login or boots the image allows at least 9 s.
 	LookTimeout time.Duration
 	// RequestTimeout limits each API request that a Redfish request makes, and UpdateTimeout each patch of a VM. Zero
 	// leaves only the deadline of the Redfish request or the reconcile.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
@@ -17,6 +18,7 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 		return err
 	}
 	b := s.backend
+	var image media.BootCheck
 	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
 		if m.VMLagsVMI() { // a VMI that is already starting must not consume the override
 			if m = b.client.AwaitChange(ctx, m); !m.IsVM(s.VM.UID) {
@@ -27,7 +29,7 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 		if err != nil {
 			return false, err
 		}
-		patch, err := b.planChange(ctx, b.store.WithDiskHistory(m), resolved)
+		patch, err := b.planChange(ctx, b.store.WithDiskHistory(m), resolved, &image)
 		if err != nil {
 			return false, err
 		}
@@ -36,8 +38,8 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 }
 
 // planChange detects KubeVirt's capabilities only if the change depends on them.
-func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfish.Change) (plan.Patch, error) {
-	cd, err := b.media.MediumFor(ctx, m, change)
+func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfish.Change, image *media.BootCheck) (plan.Patch, error) {
+	cd, err := b.media.MediumFor(ctx, m, change, image)
 	if err != nil {
 		return plan.Patch{}, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootaction"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -19,21 +20,22 @@ func (s *system) InsertMedia(ctx context.Context, device redfish.MediaID, reques
 	return s.backend.media.Insert(ctx, m, device, request)
 }
 
-// BootImage begins a KubeVirt.BootImage. It returns the task, or "" for a dry run, and the warning of ResetWithWarning.
-func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, string, error) {
+// BootImage begins a KubeVirt.BootImage. It returns the task, or "" for a dry run.
+func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
-		return "", "", err
+		return "", bootimage.Warnings{}, err
 	}
 	m, err := s.beginChange(ctx)
 	if err != nil {
-		return "", "", err
+		return "", bootimage.Warnings{}, err
 	}
 	if err := s.checkReset(ctx, m, resetType); err != nil { // it spares the import; the restart is checked again
-		return "", "", err
+		return "", bootimage.Warnings{}, err
 	}
 	warning := s.backend.disruptionWarning(ctx, m, resetType)
-	task, err := s.backend.bootActions.Begin(ctx, m, &bootaction.Request{Options: options, Medium: medium, Reset: resetType})
-	return task, warning, err
+	request := &bootaction.Request{BootRequest: media.BootRequest{Options: options, Medium: medium}, Reset: resetType}
+	task, err := s.backend.bootActions.Begin(ctx, m, request)
+	return task, bootimage.Warnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
 }
 
 // AuthorizeMedia returns redfish.ErrDenied if RBAC denies a Kubernetes user InsertMedia.

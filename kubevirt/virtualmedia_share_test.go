@@ -89,7 +89,7 @@ func TestConcurrentInsertsShareOneImport(t *testing.T) {
 	images, s := startImageServer(t), startCluster(t)
 	release := make(chan struct{})
 	images.HandleFunc("/agent.iso", func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodGet {
+		if r.Header.Get("Range") == "" {
 			select {
 			case <-release:
 			case <-r.Context().Done():
@@ -258,7 +258,7 @@ func TestFailedSharedImportIsReportedOnEachVM(t *testing.T) {
 	t.Parallel()
 	images, s := startImageServer(t), startCluster(t)
 	images.HandleFunc("/later404.iso", func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodHead {
+		if r.Header.Get("Range") != "" {
 			w.Header().Set("Content-Length", "40960")
 			w.Header().Set("ETag", `"a"`)
 			return

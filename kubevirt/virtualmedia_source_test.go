@@ -178,7 +178,7 @@ func TestReinsertRetriesAFailedImport(t *testing.T) {
 	images, s := startImageServer(t), startCluster(t)
 	var available atomic.Bool
 	images.HandleFunc("/later.iso", func(w http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodHead && !available.Load() {
+		if r.Header.Get("Range") == "" && !available.Load() {
 			http.NotFound(w, r)
 			return
 		}
@@ -354,7 +354,7 @@ func TestChangedImageIsDetectedAfterAFailedFirstProbe(t *testing.T) {
 	images, s := startImageServer(t), startCluster(t)
 	var requests, age atomic.Int64
 	images.HandleFunc("/x.iso", func(w http.ResponseWriter, r *http.Request) {
-		if requests.Add(1) <= 2 { // the HEAD and GET of the first probe
+		if requests.Add(1) == 1 {
 			w.WriteHeader(http.StatusBadGateway)
 			return
 		}

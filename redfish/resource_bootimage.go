@@ -17,7 +17,7 @@ import (
 type imageBooter interface {
 	// BootImage returns the action's task, or "" for a dry run. After an error nothing has changed. Errors wrap ErrInvalid
 	// if the image is unusable, ErrConflict, ErrUnavailable or ErrForbidden.
-	BootImage(ctx context.Context, medium Medium, resetType ResetType, options bootimage.Options) (task TaskID, warning string, err error)
+	BootImage(ctx context.Context, medium Medium, resetType ResetType, options bootimage.Options) (task TaskID, warnings bootimage.Warnings, err error)
 	// CancelTask returns once the action has been undone, or ErrConflict if the task cannot be cancelled.
 	CancelTask(ctx context.Context, id TaskID) error
 }
@@ -75,7 +75,7 @@ func bootImage(req *request) error {
 		return errNoImageBooter
 	}
 	req.auditAttrs = append(req.auditAttrs, r.auditAttrs()...)
-	task, warning, err := booter.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
+	task, warnings, err := booter.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
 	switch {
 	case errors.Is(err, ErrInvalid):
 		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", bootimage.Action}, Err: err}
@@ -85,7 +85,14 @@ func bootImage(req *request) error {
 	if !r.options.DryRun {
 		req.auditChange(reasonBootImage, r.describe())
 	}
-	return req.sendActionResult(task, warning)
+	isChecked := warnings.Unchecked == ""
+	if r.options.DryRun && !bootimage.IsUpload(r.medium.Image) {
+		req.Header().Set(bootimage.CheckedHeader, strconv.FormatBool(isChecked))
+	}
+	if isChecked {
+		return req.sendActionResult(task, warnings.Disruption)
+	}
+	return req.sendActionResult(task, warnings.Disruption, warningMessage(warnings.Unchecked, "Make sure that the importer can download the image, and that it boots."))
 }
 
 // source names the image's server or file. The rest of a URL may be secret.

@@ -13,12 +13,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-func (m *fakeMachine) BootImage(_ context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, string, error) {
+func (m *fakeMachine) BootImage(_ context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
 	m.media = append(m.media, fmt.Sprintf("boot %s %s %v", medium.Image, resetType, options))
-	if options.DryRun {
-		return "", "", m.writeErr
+	var warnings bootimage.Warnings
+	if strings.HasSuffix(medium.Image, "/unreachable.iso") {
+		warnings = bootimage.Warnings{Disruption: "No quorum.", Unchecked: "No check."}
 	}
-	return "cp1.node-0.b0", "", m.writeErr
+	if options.DryRun {
+		return "", warnings, m.writeErr
+	}
+	return "cp1.node-0.b0", warnings, m.writeErr
 }
 
 func (m *fakeMachine) CancelTask(context.Context, redfish.TaskID) error { return m.writeErr }
@@ -51,6 +55,23 @@ func TestDryRunOfBootImageIsNoChange(t *testing.T) {
 	resp := serve(redfish.New(options(f)), post("operator", bootImageURI, "{"+imageURL+`,"DryRun":true}`))
 	require.Equal(t, http.StatusNoContent, resp.Code, resp.Body.String())
 	require.Empty(t, f.machines[0].records)
+	require.Equal(t, "true", resp.Header().Get("X-Image-Checked"))
+}
+
+func TestBootImageSendsEveryWarning(t *testing.T) {
+	const image = `"Image":"http://img.example.test/unreachable.iso"`
+	for body, want := range map[string]struct {
+		status  int
+		checked string
+	}{
+		image:                    {http.StatusAccepted, ""},
+		image + `,"DryRun":true`: {http.StatusOK, "false"},
+	} {
+		resp := serve(redfish.New(options(newBackend())), post("operator", bootImageURI, "{"+body+"}"))
+		require.Equal(t, want.status, resp.Code)
+		require.Equal(t, want.checked, resp.Header().Get("X-Image-Checked"))
+		require.Regexp(t, "No quorum.*No check", resp.Body.String())
+	}
 }
 
 func TestBootImageNamesTheInvalidParameter(t *testing.T) {

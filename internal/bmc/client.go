@@ -79,13 +79,18 @@ func (c *Client) GetExpanded(ctx context.Context, path string, query url.Values,
 
 // Send sends one request with body as JSON, and decodes a response that has a body. Both body and into may be nil.
 func (c *Client) Send(ctx context.Context, method, path string, body, into any) error {
+	_, err := c.Exchange(ctx, method, path, body, into)
+	return err
+}
+
+// Exchange is [Client.Send] that also returns the header of a successful response.
+func (c *Client) Exchange(ctx context.Context, method, path string, body, into any) (http.Header, error) {
 	if method != http.MethodGet {
 		if err := c.checkChange(ctx); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	_, err := c.send(ctx, method, c.service.URL(path), body, into)
-	return err
+	return c.send(ctx, method, c.service.URL(path), body, into)
 }
 
 func (c *Client) checkChange(ctx context.Context) error {

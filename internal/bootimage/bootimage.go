@@ -22,6 +22,31 @@ type Options struct {
 	UploadID string
 }
 
+// Warnings come with an accepted request. Each may be "".
+type Warnings struct {
+	// Disruption says what the restart means for the control plane's quorum.
+	Disruption string
+	// Unchecked is from [Unchecked].
+	Unchecked string
+}
+
+// CheckedHeader is "true" or "false" in the response to a dry run with a URL. A 204 alone proves no check, since earlier
+// releases also send it for an image that they could not read.
+const CheckedHeader = "X-Image-Checked"
+
+const uncheckedPrefix = "The image could not be checked: "
+
+// Unchecked returns the warning about a check that was not completed, or "" if cause is nil.
+func Unchecked(cause error) string {
+	if cause == nil {
+		return ""
+	}
+	return uncheckedPrefix + cause.Error() + "."
+}
+
+// IsUnchecked reports whether a warning is from [Unchecked].
+func IsUnchecked(warning string) bool { return strings.HasPrefix(warning, uncheckedPrefix) }
+
 const uploadScheme = "upload:"
 
 // UploadImage returns the value of Image for a file that the client uploads.

@@ -5,8 +5,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
 // Sizes returns StorageSize, MinSize and MaxSize in bytes. v must be valid.

@@ -30,6 +30,7 @@ type Image struct {
 	Compression string
 
 	lacksBIOS, lacksUEFI bool
+	lacksSize            bool
 }
 
 // The layout of ISO 9660 (ECMA-119), which a bootable CD has even if its files are in UDF.
@@ -38,14 +39,14 @@ const (
 	firstDescriptor  = 16
 	blockCountOffset = 80
 	blockSizeOffset  = 128
-	// headSize covers the volume descriptors of any image that a common tool writes.
-	headSize = 32 * sectorSize
+	// HeadSize covers the volume descriptors of any image that a common tool writes.
+	HeadSize = 32 * sectorSize
 )
 
 // Inspect returns a [Defect] if no firmware can boot the image, and any other error if its start cannot be read. size is
 // in bytes, or 0 if unknown.
 func Inspect(r io.ReaderAt, size int64) (Image, error) {
-	head := make([]byte, headSize)
+	head := make([]byte, HeadSize)
 	n, err := r.ReadAt(head, 0)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return Image{}, err
@@ -64,16 +65,20 @@ func Inspect(r io.ReaderAt, size int64) (Image, error) {
 	if image.lacksBIOS && image.lacksUEFI {
 		return Image{}, Defect("The image is a data disc without a boot entry. Use a bootable ISO image.")
 	}
+	image.lacksSize = size <= 0
 	return image, nil
 }
 
-// Check is [Inspect] and [Image.Check] for an image that may be out of reach. It returns only a [Defect].
-func Check(r io.ReaderAt, size int64, f Firmware) error {
-	image, err := Inspect(r, size)
-	if errors.As(err, new(Defect)) {
-		return err
+// Doubt returns why the inspection could not rule out every defect, or nil.
+func (i Image) Doubt() error {
+	switch {
+	case i.Compression != "":
+		return errors.New("it is compressed with " + i.Compression)
+	case i.lacksSize:
+		return errors.New("its size is unknown, so it may be incomplete")
+	default:
+		return nil
 	}
-	return image.Check(f)
 }
 
 // Check returns a [Defect] if the image is certain not to boot with the firmware.

@@ -17,6 +17,15 @@ const (
 	catalogOffset = sample.CatalogSector * sectorSize
 )
 
+// check returns only a Defect.
+func check(r io.ReaderAt, size int64, f Firmware) error {
+	image, err := Inspect(r, size)
+	if errors.As(err, new(Defect)) {
+		return err
+	}
+	return image.Check(f)
+}
+
 func patched(image []byte, offset int, content string) []byte {
 	image = slices.Clone(image)
 	copy(image[offset:], content)
@@ -62,7 +71,7 @@ func TestImageIsRefusedOnlyIfItCannotBoot(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for i, firmware := range []Firmware{BIOS, UEFI} {
-				err := Check(bytes.NewReader(tc.image), int64(len(tc.image)), firmware)
+				err := check(bytes.NewReader(tc.image), int64(len(tc.image)), firmware)
 				if tc.refusals[i] == "" {
 					require.NoError(t, err, firmware)
 				} else {
@@ -91,10 +100,10 @@ func (r *limitedReader) ReadAt(b []byte, offset int64) (int, error) {
 func TestImageIsAcceptedInDoubt(t *testing.T) {
 	bios := sample.Disc(sample.BIOS)
 	for reads := range 3 {
-		require.NoError(t, Check(&limitedReader{ReaderAt: bytes.NewReader(bios), maxReads: reads}, 0, UEFI), reads)
+		require.NoError(t, check(&limitedReader{ReaderAt: bytes.NewReader(bios), maxReads: reads}, 0, UEFI), reads)
 	}
-	require.Error(t, Check(&limitedReader{ReaderAt: bytes.NewReader(bios), maxReads: 3}, 0, UEFI))
-	require.NoError(t, Check(bytes.NewReader(bios), 0, ""), "the firmware is unknown")
+	require.Error(t, check(&limitedReader{ReaderAt: bytes.NewReader(bios), maxReads: 3}, 0, UEFI))
+	require.NoError(t, check(bytes.NewReader(bios), 0, ""), "the firmware is unknown")
 }
 
 // FuzzInspect varies the sectors that are interpreted, since whole images are too large to mutate well.
@@ -111,7 +120,7 @@ func FuzzInspect(f *testing.F) {
 		image = image[:min(int(size), len(image))]
 		r := &limitedReader{ReaderAt: bytes.NewReader(image), maxReads: 100}
 		found, err := Inspect(r, int64(len(image)))
-		require.LessOrEqual(t, r.bytes, headSize+3*sectorSize)
+		require.LessOrEqual(t, r.bytes, HeadSize+3*sectorSize)
 		if err != nil {
 			require.ErrorAs(t, err, new(Defect))
 			return

@@ -1,11 +1,7 @@
 // Package imagesource decides which image URLs are allowed, and probes a URL for the image's existence, size and
-// identity before an import.
+// identity before an import. Errors never contain credentials or a URL's query.
 //
-// The server reads only headers and a few sectors. The built-in importer downloads through this package, under the
-// same policy. An unreachable source is not a permanent failure, because the importer may reach hosts that the server
-// cannot. Errors never contain credentials or a URL's query.
-//
-// It imports only the standard library, internal/remedy and internal/text.
+// It is the public part of internal/imagesource, which documents the fields and methods, and imports nothing else.
 //
 // Read first: [Policy], [Prober], [Unusable].
 package imagesource

@@ -75,8 +75,10 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/imagesource": {"internal/text", "internal/remedy"}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/importer": {"kubevirt/imagesource", "internal/text", "internal/remedy"}, "internal/audit": {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
+		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"kubevirt/imagesource": {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
+		"kubevirt/importer":    {"kubevirt/imagesource", "internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
+		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {

@@ -26,7 +26,7 @@ import (
 var liveImage = "GUEST-CONTENT live\n" + strings.Repeat("\x00", 64<<10)
 
 // imageServer blocks downloads under /slow/ until released is closed. /missing* returns 404, and so does /vanishing.iso
-// except for HEAD.
+// except for probes.
 type imageServer struct {
 	*httptest.Server
 	released chan struct{}
@@ -37,14 +37,15 @@ func serveImages(t testing.TB) *imageServer {
 	t.Helper()
 	s := &imageServer{released: make(chan struct{})}
 	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/slow/") {
+		isDownload := r.Method == http.MethodGet && r.Header.Get("Range") == ""
+		if isDownload && strings.HasPrefix(r.URL.Path, "/slow/") {
 			select {
 			case <-s.released:
 			case <-r.Context().Done():
 				return
 			}
 		}
-		if strings.HasPrefix(r.URL.Path, "/missing") || r.Method == http.MethodGet && r.URL.Path == "/vanishing.iso" {
+		if strings.HasPrefix(r.URL.Path, "/missing") || isDownload && r.URL.Path == "/vanishing.iso" {
 			s.notFound.Add(1)
 			http.NotFound(w, r)
 			return

@@ -155,6 +155,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     };
     const before = await state();
     await bootFrom(page, `${images.url}/reset.iso`);
+    await page.getByText('The image could not be checked').first().waitFor();
     await button(page, 'Cancel boot').waitFor();
     assert.deepEqual(await state(), before);
     await button(page, 'Cancel boot').click();

@@ -65,8 +65,13 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 	}
 	preview := b.request
 	preview.OverwriteData = preview.OverwriteData || b.before.hasRisk(risk.DataOverwritten)
-	if err := b.dryRunBoot(ctx, preview); err != nil {
+	unchecked, err := b.dryRunBoot(ctx, preview)
+	if err != nil {
 		return nil, err
+	}
+	b.isUnchecked = unchecked != ""
+	if b.isUnchecked {
+		b.warn(unchecked, "")
 	}
 	if b.mustAnnotate() {
 		if err := b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll); err != nil {

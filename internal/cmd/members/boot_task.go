@@ -41,16 +41,34 @@ func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, err
 	return r, localRefusal(i.file.Check(system.Oem.KubeVirt.NextFirmware))
 }
 
-// postBoot does not use the advertised target, whose ID may be a bare name.
+// bootPath is not the advertised target, whose ID may be a bare name.
+func (b targetBMC) bootPath() string { return b.systemPath() + "/Actions/Oem/" + bootimage.Action }
+
 func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, err error) {
-	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/Oem/"+bootimage.Action, r, &task)
+	err = b.client.Send(ctx, http.MethodPost, b.bootPath(), r, &task)
 	return task, withFlags(err)
 }
 
-func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) error {
+// serverCannotSay is the warning for a server that accepts an image in the same way whether or not it has read it.
+const serverCannotSay = "The server is too old to say whether it could check the image."
+
+// dryRunBoot returns a warning unless the image is known to have been checked.
+func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked string, err error) {
 	r.DryRun = true
-	_, err := b.postBoot(ctx, r)
-	return err
+	var response resource
+	header, err := b.client.Exchange(ctx, http.MethodPost, b.bootPath(), r, &response)
+	if err != nil {
+		return "", withFlags(err)
+	}
+	if header.Get(bootimage.CheckedHeader) == "true" || bootimage.IsUpload(r.Image) { // newBootRequest has checked a file
+		return "", nil
+	}
+	for _, m := range response.Error.Messages {
+		if bootimage.IsUnchecked(m.Message) {
+			return m.Message, nil
+		}
+	}
+	return serverCannotSay, nil
 }
 
 // startTask returns the path of the task's monitor.

@@ -324,7 +324,9 @@ func newCheckCommand(f cmdutil.Factory) *cobra.Command {
 	installer := NewInstaller(f, cmd)
 	cmd.Args = func(*cobra.Command, []string) error { return installer.Validate(cmd) }
 	return f.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		return installer.Check(ctx, cmd, c, MemberKey{ControlPlane: "prod", Name: "prod-0"})
+		unchecked, err := installer.Check(ctx, cmd, c, MemberKey{ControlPlane: "prod", Name: "prod-0"})
+		cmd.Print(unchecked)
+		return err
 	}})
 }
 

@@ -22,6 +22,14 @@ var pollInterval = time.Second
 // ErrChecksFailed is returned before the first change to a VM.
 var ErrChecksFailed = errors.New("nothing was changed; checks failed")
 
+// DryRunSummary is the last line of a dry run that nothing has refused.
+func DryRunSummary(isUnchecked bool) string {
+	if isUnchecked {
+		return "not every check could be made; nothing was changed (dry run)"
+	}
+	return "no check has failed; nothing was changed (dry run)"
+}
+
 // operation changes one VM through Redfish.
 type operation interface {
 	// check changes nothing. It gets the risks of the action, and returns those that remain in the way that it is sent.
@@ -55,7 +63,7 @@ func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 		return err
 	}
 	if c.dryRun {
-		lines.Print("no check has failed; nothing was changed (dry run)")
+		lines.Print(DryRunSummary(slices.ContainsFunc(trackers, func(t *tracker) bool { return t.isUnchecked })))
 		return nil
 	}
 	if failed := runAll(trackers, func(t *tracker) error { return t.perform(ctx) }); failed != "" {
@@ -106,6 +114,8 @@ type tracker struct {
 	before resource
 	// hasReleasedServer is true if the risks are the command's own.
 	hasReleasedServer bool
+	// isUnchecked is true if a check could not be made.
+	isUnchecked bool
 	// warnings have been printed.
 	warnings []string
 }

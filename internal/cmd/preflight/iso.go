@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 )
 
 // checkISO probes the installer image. size is 0 if unknown.

@@ -72,7 +72,7 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		},
 	}
 	if f.installer.HasImage() {
-		o.CheckBoot = func(ctx context.Context, plane string) error {
+		o.CheckBoot = func(ctx context.Context, plane string) (string, error) {
 			return f.installer.Check(ctx, cmd, c, members.MemberKey{ControlPlane: plane, Name: member})
 		}
 		o.Boot = func(ctx context.Context, plane string) error {

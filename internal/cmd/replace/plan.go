@@ -59,12 +59,21 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if risk := s.risk(r.LeftEtcd); risk != "" {
 		return errors.New(risk)
 	}
-	if r.CheckBoot != nil && !r.saved {
-		if err := r.CheckBoot(ctx, r.plane); err != nil {
-			return err
-		}
+	if err := r.checkBoot(ctx, s); err != nil {
+		return err
 	}
-	return r.Confirm(ctx, strings.TrimSpace(r.warning(s, want)+"\n"+note))
+	return r.Confirm(ctx, strings.TrimSpace(r.warning(s, want)+"\n"+strings.TrimSpace(note+"\n"+r.unchecked)))
+}
+
+// checkBoot also runs for a resumed replacement, which may have another image, as long as the old VM's BMC can be asked.
+func (r *replacement) checkBoot(ctx context.Context, s *state) (err error) {
+	vm := s.oldVM(r.record)
+	hasDeletedVM := r.saved && (vm == nil || vm.DeletionTimestamp != nil)
+	if r.CheckBoot == nil || hasDeletedVM {
+		return nil
+	}
+	r.unchecked, err = r.CheckBoot(ctx, r.plane)
+	return err
 }
 
 func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (member.Replacement, error) {

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
@@ -27,8 +28,9 @@ type Options struct {
 	Confirm func(ctx context.Context, warning string) error
 	// Boot starts the member of that control plane from an image. Nil leaves the installation to someone else.
 	Boot func(ctx context.Context, plane string) error
-	// CheckBoot runs before a new replacement deletes anything, and fails if Boot would.
-	CheckBoot func(ctx context.Context, plane string) error
+	// CheckBoot runs before the old VM is deleted, and fails if Boot would. It returns a warning if the user has chosen to
+	// go without a check that could not be made.
+	CheckBoot func(ctx context.Context, plane string) (unchecked string, err error)
 	// Timeout starts after the confirmation.
 	Timeout time.Duration
 	// Out receives the progress.
@@ -45,6 +47,8 @@ type replacement struct {
 	client client.Client
 	plane  string
 	record member.Replacement
+	// unchecked is the warning of CheckBoot.
+	unchecked string
 	// saved is true once the record has been on the control plane, and invited once the user was told to install.
 	saved, invited, done bool
 	report               func(line string)
@@ -62,7 +66,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)
 	}
 	if o.DryRun {
-		r.report("no check has failed; nothing was changed (dry run)")
+		r.report(members.DryRunSummary(r.unchecked != ""))
 		return nil
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Timeout, errors.New("--timeout exceeded"))

@@ -290,9 +290,34 @@ func TestDeletesAnAdoptedClaimThatARestoreSwappedOut(t *testing.T) {
 func TestNothingIsDeletedIfTheBootWouldFail(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.CheckBoot = func(context.Context, string) error { return errKilled }
+		o.CheckBoot = func(context.Context, string) (string, error) { return "", errKilled }
 		require.ErrorIs(t, c.run(o), errKilled)
 		require.Empty(t, c.writes)
+	})
+}
+
+func TestResumedReplacementChecksItsImageToo(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		c.killAfter(1)
+		require.ErrorIs(t, c.run(c.options()), errKilled)
+		o := c.options()
+		o.CheckBoot = func(context.Context, string) (string, error) { return "", errors.New("no such image") }
+		require.ErrorContains(t, c.run(o), "no such image")
+		require.Empty(t, c.deletions())
+	})
+}
+
+func TestUncheckedImageIsNamedInTheConfirmationAndTheDryRun(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.DryRun = true
+		o.CheckBoot = func(context.Context, string) (string, error) { return "No check.", nil }
+		o.Confirm = func(_ context.Context, warning string) error {
+			c.out.WriteString(warning)
+			return nil
+		}
+		require.NoError(t, c.run(o))
+		require.Regexp(t, "\nNo check.*not every check could be made", c.out.String())
 	})
 }
 

@@ -25,9 +25,8 @@ type Runner struct {
 
 // Request is one request of KubeVirt.BootImage.
 type Request struct {
-	bootimage.Options
-	Medium redfish.Medium
-	Reset  redfish.ResetType
+	media.BootRequest
+	Reset redfish.ResetType
 }
 
 // Begin checks a request against the live machine and stores it on the VM, from where the reconciler continues. It returns
@@ -37,6 +36,8 @@ func (r *Runner) Begin(ctx context.Context, m *model.Machine, request *Request) 
 		action := m.BootAction()
 		if !request.repeats(action) {
 			action, retry, err = r.store(ctx, m, request)
+		} else if request.DryRun { // the running action does not record whether its image was checked
+			err = r.Media.CheckBootable(ctx, m, &request.BootRequest)
 		}
 		if err == nil && !request.DryRun {
 			task = m.TaskID(action.ID)
@@ -93,7 +94,7 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	if err := r.CheckData(ctx, m, request.OverwriteData); err != nil {
 		return media.StagedImage{}, err
 	}
-	return r.Media.CheckStaged(ctx, m, request.Medium, request.Options)
+	return r.Media.CheckStaged(ctx, m, &request.BootRequest)
 }
 
 // CheckData refuses to boot a member that may contain data without the client's consent.

@@ -3,18 +3,56 @@ package media
 import (
 	"context"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// checkBootable returns an error if the probed image is certain not to boot with the firmware. One that cannot be read in
-// time passes, since the importer may still reach it.
-func (in *insertion) checkBootable(ctx context.Context, found imagesource.Found, firmware iso.Firmware) error {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	if defect := iso.Check(in.settings.prober.Reader(ctx, in.trustingSource(ctx)), found.Size, firmware); defect != nil {
-		return plan.Invalid(defect.Error())
+// BootCheck keeps the check of an image for the attempts of one request, which has no time to ask a distant server again
+// after a conflict. The zero value is ready to use.
+type BootCheck struct {
+	image      string
+	unverified bool
+	result     probeResult
+}
+
+// Warning says why the check is incomplete, or is "".
+func (c *BootCheck) Warning() string { return bootimage.Unchecked(c.result.doubt) }
+
+// CheckBootable returns an error if the VM is certain not to boot the image. An upload is left to its client.
+func (r *Reconciler) CheckBootable(ctx context.Context, m *model.Machine, request *BootRequest) error {
+	if bootimage.IsUpload(request.Medium.Image) {
+		return nil
 	}
-	return nil
+	_, err := r.stagedInsertion(m, request).checkBootable(ctx, m.NextFirmware())
+	return err
+}
+
+// BootRequest is the part of a KubeVirt.BootImage that concerns the image.
+type BootRequest struct {
+	bootimage.Options
+	Medium redfish.Medium
+	Check  BootCheck
+}
+
+// checkBootable is probe for an image that must boot with the firmware. One that cannot be read passes, since the importer
+// may still reach it.
+func (in *insertion) checkBootable(ctx context.Context, firmware iso.Firmware) (imagesource.Found, error) {
+	isChecked := in.bootCheck.image == in.Image && in.bootCheck.unverified == in.skipsVerification()
+	if !isChecked {
+		probe := in.sourceProbe()
+		probe.mustBoot = true
+		*in.bootCheck = BootCheck{image: in.Image, unverified: in.skipsVerification(), result: probe.runPatiently(ctx)}
+	}
+	found, err := in.accept(in.bootCheck.result)
+	if err != nil {
+		return found, err
+	}
+	if defect := in.probed.ISO.Check(firmware); defect != nil {
+		return found, plan.Invalid(defect.Error())
+	}
+	return found, nil
 }

@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -28,7 +29,11 @@ func (in *insertion) checkCluster(ctx context.Context, found imagesource.Found) 
 	if medium.Shared > 0 && in.r.shareStates(in.m.Namespace, in.settings)(medium.SharedName()) != plan.ShareAbsent {
 		return nil // there is nothing to create
 	}
-	ctx, cancel := context.WithDeadline(ctx, in.probeDeadline.Add(in.r.ProbeTimeout/dryRunReserveDivisor))
+	deadline := in.probeDeadline
+	if deadline.IsZero() { // the response need not be prompt
+		deadline = time.Now().Add(in.r.ProbeTimeout)
+	}
+	ctx, cancel := context.WithDeadline(ctx, deadline.Add(in.r.ProbeTimeout/dryRunReserveDivisor))
 	defer cancel()
 	err := in.dryRun(ctx, &medium, found)
 	if kubeapi.IsQuotaExceeded(err) && len(in.m.MediaVolumes()) > 0 && !in.m.IsStaged() {

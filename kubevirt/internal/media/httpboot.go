@@ -6,8 +6,8 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -15,7 +15,7 @@ import (
 
 // MediumFor returns the medium that the virtual CD must have after a change of the boot settings. That is the current
 // one, possibly nil, unless the change concerns the target UefiHttp. It may probe the image, but writes nothing.
-func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change) (*model.Medium, error) {
+func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change, check *BootCheck) (*model.Medium, error) {
 	current := m.Medium(redfish.MediaCd)
 	step, err := plan.NextHTTPBootStep(m, change)
 	if uri := change.HTTPBootURI; err == nil && uri != nil && *uri != "" && *uri != m.Override().HTTPURI {
@@ -29,7 +29,7 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 	case step.Insert == "", current.Is(model.MediaImporting) && current.Image == step.Insert:
 		return current, nil
 	}
-	in := &insertion{r: r, m: m, device: redfish.MediaCd, Medium: redfish.Medium{Image: step.Insert}, settings: r.settingsFor(m)}
+	in := &insertion{r: r, m: m, device: redfish.MediaCd, Medium: redfish.Medium{Image: step.Insert}, settings: r.settingsFor(m), bootCheck: check}
 	return in.planHTTPBootImage(ctx, step)
 }
 
@@ -70,12 +70,7 @@ func (in *insertion) checkHTTPBootImage(ctx context.Context) (imagesource.Found,
 	if reason := in.m.AttachBlocker(); reason != "" {
 		return imagesource.Found{}, plan.Conflict(reason)
 	}
-	found, err := in.probe(ctx)
-	if err == nil {
-		ctx, cancel := context.WithDeadline(ctx, in.probeDeadline) // clients expect a prompt response to a PATCH
-		defer cancel()
-		err = in.checkBootable(ctx, found, iso.UEFI)
-	}
+	found, err := in.checkBootable(ctx, iso.UEFI)
 	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok {
 		return found, invalidBootURI(refusal.Reason)
 	}

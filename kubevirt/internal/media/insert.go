@@ -7,7 +7,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -24,7 +24,10 @@ type insertion struct {
 	next     model.Medium // the medium to write, without ID and sequence number
 	// distrusted is true in the retry of an import whose importer has rejected the source's certificate.
 	distrusted bool
-	// probeDeadline is when the probe has or would have timed out.
+	// bootCheck is required for an image that must boot.
+	bootCheck *BootCheck
+	probed    probeResult
+	// probeDeadline is when a prompt probe has or would have timed out. It is zero for any other.
 	probeDeadline time.Time
 }
 
@@ -49,7 +52,7 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err != nil {
 		return "", err
 	}
-	if kind == plan.InsertUnchanged && !imageChanged(volume, found.Fingerprint()) && !in.needsVerification(m) {
+	if kind == plan.InsertUnchanged && !in.isOutdated(volume) && !in.needsVerification(m) {
 		return "", nil
 	}
 	if err := in.prepare(ctx, found); err != nil {
@@ -117,30 +120,28 @@ func (in *insertion) earlyResult(m *model.Machine, kind plan.InsertCase) (task r
 
 // probe asks the image server for size and fingerprint. It returns an error only if the import is certain to fail.
 func (in *insertion) probe(ctx context.Context) (imagesource.Found, error) {
+	if in.UserName != "" { // only the request knows the password, so no probe follows in the background
+		return in.accept(in.sourceProbe().runPatiently(ctx))
+	}
 	ctx, cancel := context.WithTimeout(ctx, in.r.ProbeTimeout)
 	defer cancel()
 	in.probeDeadline, _ = ctx.Deadline()
-	found, reason := sourceProbe{r: in.r, namespace: in.m.Namespace, settings: in.settings, source: in.source(), distrusted: in.distrusted}.run(ctx)
-	if reason != "" {
-		return found, plan.Invalid(reason)
+	return in.accept(in.sourceProbe().run(ctx))
+}
+
+func (in *insertion) sourceProbe() sourceProbe {
+	source := imagesource.Source{URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification()}
+	return sourceProbe{r: in.r, namespace: in.m.Namespace, settings: in.settings, source: source, distrusted: in.distrusted}
+}
+
+// accept keeps the result for the later steps, and returns its refusal as an error.
+func (in *insertion) accept(result probeResult) (imagesource.Found, error) {
+	in.probed = result
+	if result.refusal != "" {
+		return result.Found, plan.Invalid(result.refusal)
 	}
-	return found, nil
+	return result.Found, nil
 }
-
-func (in *insertion) source() imagesource.Source {
-	return imagesource.Source{URL: in.Image, UserName: in.UserName, Password: in.Password, Unverified: in.skipsVerification()}
-}
-
-// trustingSource is source with the configured CAs. If those cannot be read, neither can a source that needs them.
-func (in *insertion) trustingSource(ctx context.Context) imagesource.Source {
-	source := in.source()
-	source.Roots, _ = in.r.trustedRoots(ctx, in.m.Namespace, in.settings)
-	return source
-}
-
-// readTimeout limits a check that matters more than a prompt response. A mirror on the Internet needs that long for a few
-// requests.
-const readTimeout = 4 * time.Second
 
 // skipsVerification applies the request, the device's setting and the configuration, in that order.
 func (in *insertion) skipsVerification() bool {
@@ -155,13 +156,26 @@ func (in *insertion) needsVerification(m *model.Machine) bool {
 	return in.Verify != nil && *in.Verify && m.Medium(in.device).Unverified && model.IsHTTPS(in.Image)
 }
 
+// isOutdated reports whether the inserted image must be imported again. Clients reuse URLs for new content, so that is also
+// done if the source is too slow for the comparison, unless it would take the disc from a guest unasked.
+func (in *insertion) isOutdated(v *model.Volume) bool {
+	isComparable := v != nil && v.Fingerprint != ""
+	if isComparable && errors.Is(in.probed.doubt, imagesource.ErrTimeout) {
+		return in.Replace || !in.m.IsActive()
+	}
+	return imageChanged(v, in.probed.Fingerprint())
+}
+
 // imageChanged reports whether the server is known to have another image than the volume.
 func imageChanged(v *model.Volume, fingerprint string) bool {
 	return v != nil && v.Fingerprint != "" && fingerprint != "" && v.Fingerprint != fingerprint
 }
 
-// prepare describes the medium to write, and returns an error if the cluster will refuse its import.
+// prepare describes the medium to write, and returns an error if its import is unsafe or the cluster will refuse it.
 func (in *insertion) prepare(ctx context.Context, found imagesource.Found) error {
+	if err := in.checkLogin(); err != nil {
+		return err
+	}
 	in.describe(found)
 	return in.checkCluster(ctx, found)
 }
@@ -172,14 +186,7 @@ func (in *insertion) describe(found imagesource.Found) {
 		Size: found.Size, Fingerprint: found.Fingerprint(), Since: in.r.Now().UTC(), Inherited: in.Verify == nil && model.IsHTTPS(in.Image),
 	}
 	if found.Identified() && in.next.IsShareable() {
-		in.chooseSharedName()
-	}
-}
-
-func (in *insertion) chooseSharedName() {
-	in.next.Shared = plan.ChooseSharedName(in.next, in.r.shareStates(in.m.Namespace, in.settings))
-	if in.next.Shared > 0 {
-		in.next.Version = model.SharedMediumVersion
+		in.r.chooseSharedName(in.m.Namespace, in.settings, &in.next)
 	}
 }
 
@@ -224,11 +231,7 @@ func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, ne
 		return false, nil
 	}
 	*next = *next.AsExclusive() // the shared volume may exist already
-	imported, err := in.forCDI(ctx, next)
-	if err != nil {
-		return false, err
-	}
-	created, err := in.r.createVolume(ctx, m, in.device, imported, next.Size)
+	created, err := in.r.createVolume(ctx, m, in.device, in.forCDI(next), next.Size)
 	if err == nil {
 		if err = in.r.createSecret(ctx, created, in.UserName, in.Password); err != nil {
 			_ = in.r.releaseVolume(ctx, m, created) // it would count against the import limit until it is collected

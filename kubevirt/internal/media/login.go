@@ -1,30 +1,33 @@
 package media
 
 import (
-	"context"
-	"errors"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 )
 
-// forCDI returns the medium to create the volume from. CDI repeats a login after every redirect, so if the source redirects
-// to another host, as to a signed URL in object storage, CDI gets that URL and no login.
+// checkLogin refuses a login while the source may have a redirect that the probe has not seen, because CDI repeats a login
+// after every redirect.
 //
-// A source that only the importer can reach is imported as it is.
-func (in *insertion) forCDI(ctx context.Context, medium *model.Medium) (*model.Medium, error) {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	target, err := in.settings.prober.ForeignRedirect(ctx, in.trustingSource(ctx))
-	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
-		return nil, plan.Invalid(unusable.Reason)
+// A source that only the importer can reach is imported as it is. Silence counts as that only if the importer has a
+// network of its own.
+func (in *insertion) checkLogin() error {
+	importerGetsLogin := in.UserName != "" && in.probed.Foreign == ""
+	isOnImporterNetwork := in.settings.Network != "" && !in.probed.Connected
+	if !importerGetsLogin || !in.probed.Pending || isOnImporterNetwork {
+		return nil
 	}
-	if target == "" {
-		return medium, nil
+	return kubeapi.Unavailable("The login could reach another host, because the source's redirects could not be checked: "+in.probed.doubt.Error()+
+		". Retry, let the service reach the source, or use a URL that needs no login.", nil)
+}
+
+// forCDI returns the medium to create the volume from. If the source redirects to another host, as to a signed URL in
+// object storage, CDI gets that URL and no login.
+func (in *insertion) forCDI(medium *model.Medium) *model.Medium {
+	if in.probed.Foreign == "" {
+		return medium
 	}
 	redirected := *medium
-	redirected.Image = target
+	redirected.Image = in.probed.Foreign
 	redirected.UserName = ""
-	return &redirected, nil
+	return &redirected
 }

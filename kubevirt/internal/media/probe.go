@@ -11,8 +11,8 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 )
 
@@ -24,29 +24,63 @@ type sourceProbe struct {
 	source    imagesource.Source // without Roots
 	// distrusted is true if an importer has already rejected the source's certificate.
 	distrusted bool
+	// mustBoot adds the check of the ISO's content.
+	mustBoot bool
+}
+
+// probeResult is what is known of an image.
+type probeResult struct {
+	imagesource.Inspection
+	// refusal is why the import or the boot is certain to fail, or "".
+	refusal string
+	// doubt is why the probe is incomplete, or nil.
+	doubt error
 }
 
 const tooLargeReason = "The image is larger than the configured limit (datavolume.max_size)."
 
 func (s *Settings) isTooLarge(size int64) bool { return s.MaxSize > 0 && size > s.MaxSize }
 
-// run returns what is known of the image, and why its import is certain to fail, or "". An unreachable server is no
-// reason: the importer may reach it.
-func (p sourceProbe) run(ctx context.Context) (found imagesource.Found, reason string) {
+// run does not refuse an unreachable server: the importer may reach it.
+func (p sourceProbe) run(ctx context.Context) probeResult {
 	var bundleErr error
 	p.source.Roots, bundleErr = p.r.trustedRoots(ctx, p.namespace, p.settings)
-	found, err := p.settings.prober.Probe(ctx, p.source)
-	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
-		return found, unusable.Reason
+	inspect := imagesource.Inspect
+	if p.mustBoot {
+		inspect = imagesource.InspectISO
 	}
+	seen, err := inspect(ctx, p.settings.prober, p.source)
+	if p.settings.isTooLarge(max(seen.Size, seen.PackedSize)) {
+		return probeResult{Inspection: seen, refusal: tooLargeReason}
+	}
+	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
+		return probeResult{Inspection: seen, refusal: unusable.Reason}
+	}
+	result := probeResult{Inspection: seen, doubt: err}
 	if rejected, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		hasSameCAs := func() bool { return bundleErr == nil && (p.distrusted || !p.r.mayHaveProxyCAs(ctx)) }
-		return found, certificateReason(rejected, hasSameCAs)
+		result.refusal = certificateReason(rejected, hasSameCAs)
 	}
-	if p.settings.isTooLarge(max(found.Size, found.PackedSize)) {
-		return found, tooLargeReason
+	return result
+}
+
+const (
+	// patientTimeout covers four responses of 2 s each: a redirect, the first sectors, the boot catalog and a boot entry.
+	patientTimeout = 9 * time.Second
+	// writeReserve is the part of a request's time that is kept for the API calls after the probe.
+	writeReserve = 2 * time.Second
+)
+
+// runPatiently is run for a request whose result matters more than a prompt response.
+func (p sourceProbe) runPatiently(ctx context.Context) probeResult {
+	timeout := max(patientTimeout, p.r.ProbeTimeout)
+	if deadline, ok := ctx.Deadline(); ok {
+		left := time.Until(deadline)
+		timeout = min(timeout, max(left-writeReserve, left/2))
 	}
-	return found, ""
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return p.run(ctx)
 }
 
 // certificateReason returns why the importer will reject the certificate too, or "" if it may not. The importer is also

@@ -10,7 +10,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -23,7 +23,7 @@ type Reconciler struct {
 	*apply.Client
 	// NewID returns the random part of a task ID.
 	NewID func() string
-	// ProbeTimeout limits the probe of an image URL during a request.
+	// ProbeTimeout limits the probe of an image URL during a request that has no login and boots nothing.
 	ProbeTimeout time.Duration
 	// RequeueAfter schedules another reconcile of a VM.
 	RequeueAfter func(model.Key, time.Duration)
@@ -146,15 +146,19 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, step 
 	probeCtx, cancel := context.WithTimeout(ctx, backgroundProbeTimeout)
 	defer cancel()
 	source := imagesource.Source{URL: medium.Image, Unverified: medium.Unverified}
-	found, reason := sourceProbe{r: r, namespace: m.Namespace, settings: s, source: source}.run(probeCtx)
+	found := sourceProbe{r: r, namespace: m.Namespace, settings: s, source: source}.run(probeCtx)
 	m = machineFor(r.Store.Get(m.Key), step) // a start may have begun to wait
 	switch {
 	case ctx.Err() != nil:
 		return nil // shutting down; another replica continues
 	case m == nil || !m.Medium(device).Is(model.MediaImporting) || m.Medium(device).ID != medium.ID:
 		return nil // it was ejected meanwhile
-	case reason != "":
-		return r.failImport(ctx, m, device, reason)
+	case found.refusal != "":
+		return r.failImport(ctx, m, device, found.refusal)
+	}
+	if shared := r.asShared(m, m.Medium(device), found.Found); shared != nil && !step.Staged {
+		// The next step creates or joins the shared volume, as after a prompt probe.
+		return r.RecordResult(m, r.handleResult(ctx, m, step, r.SetMedium(ctx, m, device, shared)))
 	}
 	probed := *medium.AsExclusive()
 	probed.Fingerprint = cmp.Or(found.Fingerprint(), medium.Fingerprint) // stored on the volume to detect a changed image

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -77,6 +77,7 @@ func (in *insertion) prepareRetry(ctx context.Context, old *model.Medium) error 
 	}
 	check := in.checkImage
 	if old.HTTPBoot {
+		in.bootCheck = &BootCheck{}
 		check = in.checkHTTPBootImage
 	}
 	found, err := check(ctx)

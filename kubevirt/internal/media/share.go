@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -34,6 +35,29 @@ func (r *Reconciler) shareStates(namespace string, s *Settings) func(name string
 		v, pvc := r.Store.Volume(model.Key{Namespace: namespace, Name: name})
 		return shareStateOf(v, pvc, s, r.Now())
 	}
+}
+
+// chooseSharedName gives a shareable medium a shared volume, if one can be used.
+func (r *Reconciler) chooseSharedName(namespace string, s *Settings, medium *model.Medium) {
+	medium.Shared = plan.ChooseSharedName(*medium, r.shareStates(namespace, s))
+	if medium.Shared > 0 {
+		medium.Version = model.SharedMediumVersion
+	}
+}
+
+// asShared returns the medium with a shared volume for the image that was found, or nil if it cannot have one.
+func (r *Reconciler) asShared(m *model.Machine, medium *model.Medium, found imagesource.Found) *model.Medium {
+	shared := *medium
+	shared.Size = found.Size
+	shared.Fingerprint = found.Fingerprint()
+	if !found.Identified() || !shared.IsShareable() {
+		return nil
+	}
+	r.chooseSharedName(m.Namespace, r.settingsFor(m), &shared)
+	if shared.Shared == 0 {
+		return nil
+	}
+	return &shared
 }
 
 // maxShareUsers bounds the size of a shared DataVolume, and the work that each change of it causes.

@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"time"
 
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -23,25 +22,28 @@ type StagedImage struct{ in *insertion }
 
 // CheckStaged applies the checks of Insert to an image that stays out of the CD until it has been imported or uploaded,
 // and checks that the VM can boot it. It changes nothing.
-func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request redfish.Medium, options bootimage.Options) (StagedImage, error) {
-	// The dry run must know that the import is staged. The current medium still supplies the device's settings.
-	staged := m.WithStaged(m.Medium(redfish.MediaCd))
-	in := &insertion{r: r, m: staged, device: redfish.MediaCd, Medium: request, settings: r.settingsFor(m)}
+func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request *BootRequest) (StagedImage, error) {
+	in := r.stagedInsertion(m, request)
 	if err := r.CheckCanImport(m.Namespace); err != nil {
 		return StagedImage{}, err
 	}
-	if bootimage.IsUpload(request.Image) {
-		return StagedImage{in}, in.prepareUpload(ctx, options)
+	if bootimage.IsUpload(in.Image) {
+		return StagedImage{in}, in.prepareUpload(ctx, request.Options)
 	}
-	found, err := in.checkImage(ctx)
+	if reason := in.m.AttachBlocker(); reason != "" {
+		return StagedImage{}, plan.Conflict(reason)
+	}
+	found, err := in.checkBootable(ctx, m.NextFirmware())
 	if err != nil {
 		return StagedImage{}, err
 	}
-	if err := in.checkBootable(ctx, found, m.NextFirmware()); err != nil {
-		return StagedImage{}, err
-	}
-	in.probeDeadline = time.Now().Add(r.ProbeTimeout) // the dry run gets its time, however long that has taken
 	return StagedImage{in}, in.prepare(ctx, found)
+}
+
+func (r *Reconciler) stagedInsertion(m *model.Machine, request *BootRequest) *insertion {
+	// The dry run must know that the import is staged. The current medium still supplies the device's settings.
+	staged := m.WithStaged(m.Medium(redfish.MediaCd))
+	return &insertion{r: r, m: staged, device: redfish.MediaCd, Medium: request.Medium, settings: r.settingsFor(m), bootCheck: &request.Check}
 }
 
 // prepareUpload is prepare for an image that has no source to probe.
@@ -52,8 +54,7 @@ func (in *insertion) prepareUpload(ctx context.Context, options bootimage.Option
 	found := imagesource.Found{Size: options.UploadSize}
 	in.describe(found)
 	in.next.Fingerprint = options.UploadID
-	in.chooseSharedName()
-	in.probeDeadline = time.Now().Add(in.r.ProbeTimeout)
+	in.r.chooseSharedName(in.m.Namespace, in.settings, &in.next)
 	return in.checkCluster(ctx, found)
 }
 

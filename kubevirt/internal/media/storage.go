@@ -10,8 +10,8 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 

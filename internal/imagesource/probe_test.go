@@ -50,9 +50,16 @@ func TestProbeClassifiesResponses(t *testing.T) {
 			}
 			serveImage(w, r)
 		}},
-		"HEAD returns 404, GET succeeds": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
-			if r.Method == http.MethodHead {
-				w.WriteHeader(http.StatusNotFound)
+		"only HEAD has the length": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
+			if r.Method == http.MethodGet {
+				_, _ = io.WriteString(w, image)
+				return
+			}
+			serveImage(w, r)
+		}},
+		"ranges are rejected": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
+			if r.Header.Get("Range") != "" {
+				w.WriteHeader(http.StatusNotImplemented)
 				return
 			}
 			serveImage(w, r)
@@ -81,14 +88,7 @@ func TestProbeClassifiesResponses(t *testing.T) {
 		"gone":                      {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusGone) }, wantPermanent: "410"},
 		"server error":              {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusBadGateway) }, wantTransient: true},
 		"credentials required":      {serve: func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) }, wantPermanent: "UserName and Password"},
-		"HEAD asks for credentials, GET does not": {size: int64(len(image)), serve: func(w http.ResponseWriter, r *http.Request) {
-			if r.Method == http.MethodHead {
-				w.WriteHeader(http.StatusUnauthorized)
-				return
-			}
-			serveImage(w, r)
-		}},
-		"connection closed": {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, wantTransient: true},
+		"connection closed":         {serve: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, wantTransient: true},
 		"web page": {wantPermanent: "web page", serve: func(w http.ResponseWriter, r *http.Request) {
 			http.ServeContent(w, r, "index.html", time.Time{}, strings.NewReader("\n<!DOCTYPE html><p>Please log in."+strings.Repeat(" ", 2048)))
 		}},
@@ -263,10 +263,10 @@ func TestPolicyAppliesToSourceButNotProxy(t *testing.T) {
 	found, err := probeWithTimeout(t, p, Source{URL: "http://img.invalid/a.iso"})
 	require.NoError(t, err)
 	require.Equal(t, int64(len(image)), found.Size)
-	require.Equal(t, []string{"img.invalid", "img.invalid"}, requested)
+	require.Equal(t, []string{"img.invalid"}, requested)
 	_, err = probeWithTimeout(t, p, Source{URL: proxy.URL})
 	require.Error(t, err)
-	require.Len(t, requested, 2)
+	require.Len(t, requested, 1)
 }
 
 func TestProbeDetectsCompressionWithoutAnExtension(t *testing.T) {
@@ -274,12 +274,9 @@ func TestProbeDetectsCompressionWithoutAnExtension(t *testing.T) {
 		http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader("\x1f\x8b"+image))
 	}))
 	defer server.Close()
-	// The fake clock stands still while the probe waits on a socket, so sniffTimeout cannot expire.
-	synctest.Test(t, func(t *testing.T) {
-		found, err := NewProber(Options{Policy: Policy{Loopback: true}}).Probe(t.Context(), Source{URL: server.URL})
-		require.NoError(t, err)
-		require.Zero(t, found.Size, "the unpacked size is unknown")
-	})
+	found, err := probeWithTimeout(t, NewProber(Options{Policy: Policy{Loopback: true}}), Source{URL: server.URL})
+	require.NoError(t, err)
+	require.Zero(t, found.Size, "the unpacked size is unknown")
 }
 
 func TestProbeHonorsDeadline(t *testing.T) {

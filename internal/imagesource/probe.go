@@ -15,7 +15,6 @@ import (
 	"path"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 )
@@ -85,22 +84,11 @@ const maxRedirects = 10
 // from this process. It is a [crypto/tls.CertificateVerificationError] if the source was reached without a proxy and its
 // certificate failed verification.
 func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
-	if err := p.checkSource(ctx, s); err != nil {
+	seen, err := Inspect(ctx, p, s)
+	if err != nil {
 		return Found{}, err
 	}
-	client, closeIdle := p.newClient(s)
-	defer closeIdle()
-	found, err := probe(ctx, client, s)
-	if isCompressed(s.URL) {
-		found = found.packed()
-	}
-	if isWithoutTLS(err) {
-		return Found{}, unusable("The source does not use TLS on that port. Begin the URL with http: or use another port.")
-	}
-	if err != nil {
-		return Found{}, scrubError(err)
-	}
-	return found, nil
+	return seen.Found, nil
 }
 
 // isWithoutTLS reports whether the source answered the handshake in another protocol. net/http recognizes only an answer
@@ -136,64 +124,55 @@ func (p *Prober) checkSource(ctx context.Context, s Source) error {
 	return nil
 }
 
-// probe sends HEAD and falls back to a ranged GET, because servers may reject HEAD, omit the length or return an error
-// page.
-func probe(ctx context.Context, client *http.Client, s Source) (Found, error) {
-	headCtx, cancel := ctx, func() {}
-	if deadline, ok := ctx.Deadline(); ok {
-		headCtx, cancel = context.WithTimeout(ctx, time.Until(deadline)/2)
-	}
-	defer cancel()
-	head, err := fetch(headCtx, client, http.MethodHead, s)
-	if permanent := (*Unusable)(nil); errors.As(err, &permanent) {
-		return Found{}, permanent
-	}
-	if err == nil && head.status == http.StatusOK && head.length > 0 && !head.isText() {
-		head.prefix = sniff(ctx, client, s)
-		return head.found(head.length), nil
-	}
-	response, err := fetch(ctx, client, http.MethodGet, s)
-	if err != nil {
-		return Found{}, err
-	}
-	if err := response.checkAuth(s); err != nil {
-		return Found{}, err
-	}
-	if response.isEmpty() {
-		return Found{}, unusable("The source returned an empty image.")
-	}
-	if err := checkStatus(response.status); err != nil {
-		return Found{}, err
-	}
-	if isHTML(response.prefix) {
-		return Found{}, unusable("The source returned a web page instead of an image.")
-	}
-	size := response.length
-	if response.status == http.StatusPartialContent {
-		size = parseTotalSize(response.header.Get("Content-Range"))
-	}
-	return response.found(size), nil
-}
-
-// sniffTimeout bounds the optional GET after a successful HEAD.
-const sniffTimeout = time.Second
-
-// sniff returns the first bytes of the image, or none if the source does not send them soon.
-func sniff(ctx context.Context, client *http.Client, s Source) []byte {
-	ctx, cancel := context.WithTimeout(ctx, sniffTimeout)
-	defer cancel()
-	response, _ := fetch(ctx, client, http.MethodGet, s)
-	return response.prefix
-}
-
 type probeResponse struct {
 	status int
 	header http.Header
 	length int64  // of the body, -1 when unknown
 	prefix []byte // of the body
+	// bodyErr is why the prefix is shorter than both the image and the requested range.
+	bodyErr error
 	// sentAuth is whether the final request had credentials. A redirect to another host drops them.
 	sentAuth bool
-	host     string // of the final request
+	url      *url.URL // of the final request
+}
+
+// check returns an error unless the response has an image.
+func (r probeResponse) check(s Source) error {
+	if err := r.checkAuth(s); err != nil {
+		return err
+	}
+	if r.isEmpty() {
+		return unusable("The source returned an empty image.")
+	}
+	if err := checkStatus(r.status); err != nil {
+		return err
+	}
+	if isHTML(r.prefix) {
+		return unusable("The source returned a web page instead of an image.")
+	}
+	return nil
+}
+
+// size returns that of the whole image, or 0 if the response does not tell.
+func (r probeResponse) size() int64 {
+	switch r.status {
+	case http.StatusOK:
+		return max(r.length, 0)
+	case http.StatusPartialContent:
+		return max(parseTotalSize(r.header.Get("Content-Range")), 0)
+	default:
+		return 0
+	}
+}
+
+// finalSource returns where the redirects have led. It has the login only if that host has got it.
+func (r probeResponse) finalSource(s Source) Source {
+	s.URL = r.url.String()
+	if !r.sentAuth {
+		s.UserName = ""
+		s.Password = ""
+	}
+	return s
 }
 
 // checkAuth returns an error if the credentials are certainly missing or wrong.
@@ -204,7 +183,7 @@ func (r probeResponse) checkAuth(s Source) error {
 	case s.UserName == "":
 		return unusable("The source requires authentication. %s", remedy.SetImageLogin.Text())
 	case !r.sentAuth:
-		return unusable("The source redirects to %s, which requires authentication, and a login is never passed to another host. Use the URL on that host.", r.host)
+		return unusable("The source redirects to %s, which requires authentication, and a login is never passed to another host. Use the URL on that host.", r.url.Host)
 	case s.Password != "": // a client that writes back a resource it read has no password
 		return unusable("The source rejected the login. %s", remedy.CorrectImageLogin.Text())
 	default:
@@ -213,7 +192,7 @@ func (r probeResponse) checkAuth(s Source) error {
 }
 
 func (r probeResponse) found(size int64) Found {
-	f := Found{Size: max(size, 0), ETag: r.header.Get("ETag"), LastModified: r.header.Get("Last-Modified")}
+	f := Found{Size: size, ETag: r.header.Get("ETag"), LastModified: r.header.Get("Last-Modified")}
 	if detectFormat(r.prefix) != "" {
 		return f.packed()
 	}
@@ -228,7 +207,15 @@ func (r probeResponse) isEmpty() bool {
 	return r.status == http.StatusOK && r.length == 0
 }
 
-func (r probeResponse) isText() bool { return strings.HasPrefix(r.header.Get("Content-Type"), "text/") }
+// rejectsRange reports whether the same request may succeed without a range.
+func (r probeResponse) rejectsRange() bool {
+	return r.status == http.StatusBadRequest || r.status == http.StatusRequestedRangeNotSatisfiable || r.status == http.StatusNotImplemented
+}
+
+// isBusy reports whether the status asks for another attempt.
+func (r probeResponse) isBusy() bool {
+	return r.status >= http.StatusInternalServerError || r.status == http.StatusTooManyRequests || r.status == http.StatusRequestTimeout
+}
 
 // sniffLength is how many bytes a probe reads.
 const sniffLength = 512
@@ -246,23 +233,50 @@ func (s Source) newRequest(ctx context.Context, method string) (*http.Request, e
 	return request, nil
 }
 
-// fetch sends one request and reads the start of the response.
-func fetch(ctx context.Context, client *http.Client, method string, s Source) (probeResponse, error) {
-	request, err := s.newRequest(ctx, method)
+// fetch gets the first bytes of the image. It sends a second request only to a server that rejects the range.
+func fetch(ctx context.Context, client *http.Client, s Source, length int) (probeResponse, error) {
+	request, err := s.newRequest(ctx, http.MethodGet)
 	if err != nil {
 		return probeResponse{}, err
 	}
-	if method == http.MethodGet {
-		setRange(request, 0, sniffLength)
+	ranged := request.Clone(ctx)
+	setRange(ranged, 0, length)
+	response, err := send(client, ranged, length)
+	if response.rejectsRange() && !response.isEmpty() {
+		return send(client, request, length)
 	}
+	return response, err
+}
+
+// fetchSize asks a server that streams its downloads for the size. It returns 0 if HEAD does not tell either.
+func fetchSize(ctx context.Context, client *http.Client, s Source) int64 {
+	request, err := s.newRequest(ctx, http.MethodHead)
+	if err != nil {
+		return 0
+	}
+	response, _ := send(client, request, 0)
+	if strings.HasPrefix(response.header.Get("Content-Type"), "text/") { // an error page
+		return 0
+	}
+	return response.size()
+}
+
+// send reads at most length bytes of the response's body.
+func send(client *http.Client, request *http.Request, length int) (probeResponse, error) {
 	response, err := client.Do(request)
 	if err != nil {
 		return probeResponse{}, err
 	}
 	defer func() { _ = response.Body.Close() }()
-	prefix, err := io.ReadAll(io.LimitReader(response.Body, sniffLength))
-	_, _, sentAuth := response.Request.BasicAuth()
-	return probeResponse{response.StatusCode, response.Header, response.ContentLength, prefix, sentAuth, response.Request.URL.Host}, err
+	r := probeResponse{status: response.StatusCode, header: response.Header, length: response.ContentLength, url: response.Request.URL}
+	_, _, r.sentAuth = response.Request.BasicAuth()
+	prefix := make([]byte, length)
+	n, err := readBody(response, prefix, 0)
+	r.prefix = prefix[:n]
+	if !errors.Is(err, io.EOF) {
+		r.bodyErr = err
+	}
+	return r, nil
 }
 
 // parseTotalSize returns the size in a Content-Range such as "bytes 0-511/4096", or 0.

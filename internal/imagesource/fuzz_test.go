@@ -28,7 +28,8 @@ func FuzzSourceResponse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, head, body string) {
 		client := &http.Client{Transport: cannedResponse("HTTP/1.1 " + head + "\r\n\r\n" + body)}
 		source := Source{URL: "http://img.example.test/a.iso"}
-		if found, err := probe(t.Context(), client, source); err == nil {
+		var found Inspection
+		if err := found.read(t.Context(), client, source, sniffLength); err == nil {
 			require.Regexp(t, `^ *20[06]`, head)
 			require.Zero(t, min(found.Size, found.PackedSize), "no size is negative, and at most one is known")
 		}

@@ -36,18 +36,25 @@ func (p *Prober) ForeignRedirect(ctx context.Context, s Source) (foreign string,
 	}
 	client, closeIdle := p.newClient(s)
 	defer closeIdle()
+	onForeignRedirect(client, func(target string) error {
+		foreign = target
+		return errForeignRedirect
+	})
+	if _, err := fetch(ctx, client, s, sniffLength); err != nil && !errors.Is(err, errForeignRedirect) {
+		return "", scrubError(err)
+	}
+	return foreign, nil
+}
+
+// onForeignRedirect has the client call visit before it follows an allowed redirect that must not get the login.
+func onForeignRedirect(client *http.Client, visit func(target string) error) {
 	checkPolicy := client.CheckRedirect
 	client.CheckRedirect = func(r *http.Request, via []*http.Request) error {
 		if err := checkPolicy(r, via); err != nil || mayGetLogin(via[0].URL, r.URL) {
 			return err
 		}
-		foreign = r.URL.String()
-		return errForeignRedirect
+		return visit(r.URL.String())
 	}
-	if _, err := fetch(ctx, client, http.MethodGet, s); err != nil && !errors.Is(err, errForeignRedirect) {
-		return "", scrubError(err)
-	}
-	return foreign, nil
 }
 
 var errForeignRedirect = errors.New("redirect to another host")

@@ -28,6 +28,11 @@ func (p *Prober) readAt(ctx context.Context, s Source, b []byte, offset int64) (
 		return 0, scrubError(err)
 	}
 	defer func() { _ = response.Body.Close() }()
+	return readBody(response, b, offset)
+}
+
+// readBody reads the image at the offset from the response to a request for that range.
+func readBody(response *http.Response, b []byte, offset int64) (int, error) {
 	if err := seek(response, offset); err != nil {
 		return 0, scrubError(err)
 	}

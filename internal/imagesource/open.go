@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 )
 
@@ -113,12 +114,16 @@ func (i *Image) Close() error {
 }
 
 // scrubError returns an [Unusable] or a certificate error, which have no URL, and applies [Scrub] to any other error.
+// A timeout wraps [ErrTimeout].
 func scrubError(err error) error {
 	if permanent := (*Unusable)(nil); errors.As(err, &permanent) {
 		return permanent
 	}
 	if rejected, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		return rejected
+	}
+	if timeout, ok := errors.AsType[net.Error](err); ok && timeout.Timeout() {
+		return fmt.Errorf("%w (%s)", ErrTimeout, Scrub(err.Error()))
 	}
 	return errors.New(Scrub(err.Error()))
 }

@@ -1,0 +1,14 @@
+// Package imagesource decides which image URLs are allowed, and probes a URL for the image's existence, size and
+// identity before an import.
+//
+// The server reads only headers and a few sectors. The built-in importer downloads through this package, under the
+// same policy. An unreachable source is not a permanent failure, because the importer may reach hosts that the server
+// cannot. Errors never contain credentials or a URL's query.
+//
+// kubevirt/imagesource has aliases of most types, so their fields and methods are public API. [Inspect] is a function to
+// stay out of that.
+//
+// It imports only the standard library, internal/iso, internal/remedy and internal/text.
+//
+// Read first: [Policy], [Inspection], [Unusable].
+package imagesource
