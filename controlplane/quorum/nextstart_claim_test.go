@@ -1,0 +1,35 @@
+package quorum_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// The guest does not run on this claim, so it is not among the disks whose faults are tracked.
+func TestMemberIsNotRestartedOntoAClaimThatIsBeingDeleted(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	next := &o.Machines[0].Spec.Template.Spec
+	source := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "added"}}
+	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: "data", VolumeSource: source})
+	next.Domain.Devices.Disks = append(next.Domain.Devices.Disks, kubevirtv1.Disk{Name: "data"})
+	blocker := func() string {
+		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+		return g.Blocker(g.Members[0])
+	}
+	const want = "its next start needs PersistentVolumeClaim added, which is missing or being deleted"
+	require.Contains(t, blocker(), want)
+
+	o.Claims["added"] = &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "added"}}
+	require.Empty(t, blocker())
+
+	o.Claims["added"].DeletionTimestamp = new(metav1.NewTime(fixture.Started))
+	require.Contains(t, blocker(), want)
+}
