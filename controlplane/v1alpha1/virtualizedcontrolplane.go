@@ -132,8 +132,9 @@ type VirtualizedControlPlaneSpec struct {
 	Template *runtime.RawExtension `json:"template,omitempty"`
 	// Start creates members powered on. By default they wait for a Redfish client, as installers expect.
 	Start bool `json:"start,omitempty"`
-	// DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created or its members
-	// have used. A later member of the same name reuses retained disks.
+	// DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created, taken over
+	// from one of the same name, or had confirmed in their place, and to blank DataVolumes in members. Any other claim,
+	// such as one from template, is kept. A later member of the same name reuses retained disks.
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 	// DeletionProtection refuses the deletion of this object. If it is deleted anyway, its members keep running.

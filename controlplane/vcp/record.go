@@ -27,6 +27,7 @@ func (s *scope) recordDisks(ctx context.Context) (err error) {
 		if m.Evidence.Data == v1alpha1.DataFirstInstallation {
 			s.requeueIn(m.Evidence.Until.Sub(s.now))
 		}
+		err = errors.Join(err, s.recordConfirmation(ctx, m))
 		if s.Controls(m) {
 			err = errors.Join(err, s.recordMember(ctx, m, m.VM.DeletionTimestamp != nil || m.Phase == v1alpha1.MemberLeaving))
 			if failure := s.retainClaims(ctx, m, s.Claims); !isConflict(failure) { // the watch delivers the change

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -103,25 +104,53 @@ func (s *scope) ownDisks() (all []client.Object) {
 	return all
 }
 
-// ownsVolume reports whether this control plane has created the DataVolume, or has accepted one that another created.
+// ownsVolume reports whether this control plane has created the DataVolume, or was given one that another created.
 func (s *scope) ownsVolume(v *cdiv1.DataVolume) bool {
 	isBlank := v.Spec.Source != nil && v.Spec.Source.Blank != nil
 	isCreated := v.Annotations[member.RecordAnnotation] == member.BlankRecord(s.Plane.UID)
-	return isBlank && (isCreated || member.AssignmentOf(s.Claims[v.Name]).AcceptedBy == s.Plane.UID)
+	return isBlank && (isCreated || s.wasGiven(v, member.AssignmentOf(s.Claims[v.Name])))
 }
 
-// ownsClaim reports whether the control plane has accepted the claim for a disk that it had created, and no DataVolume
+// ownsClaim reports whether the claim was given to the control plane for a disk that it would create, and no DataVolume
 // decides how long the claim lasts. Adopted disks, and those that users add, stay theirs.
 func (s *scope) ownsClaim(claim *corev1.PersistentVolumeClaim) bool {
 	assignment := member.AssignmentOf(claim)
-	index := vmpolicy.IndexOf(s.Plane, assignment.Member)
-	if assignment.AcceptedBy != s.Plane.UID || index < 0 || claim.Labels[markers.Member] != assignment.Member {
+	followsDataVolume := hasOwnerOfKind(claim, "DataVolume") && !isOwnedByNamespace(claim)
+	return !followsDataVolume && s.wasGiven(claim, assignment) && s.createsDisk(assignment.Member, assignment.Disk)
+}
+
+// wasGiven reports whether the control plane has accepted the claim of a disk, and its spec or a confirmation has named
+// that. Acceptance alone is no consent: it also follows from a template, a storage migration or a verified restore.
+func (s *scope) wasGiven(disk client.Object, a member.Assignment) bool {
+	isAccepted := a.AcceptedBy == s.Plane.UID && disk.GetLabels()[markers.Member] == a.Member
+	isNamedBySpec := a.Claim == vmpolicy.VolumeName(a.Member, a.Disk) || s.isAdoptedVolume(a.Member, a.Claim)
+	isConfirmed := a.ConfirmedBy == s.Plane.UID
+	return isAccepted && (isNamedBySpec || isConfirmed)
+}
+
+// createsDisk reports whether the spec gives the member's disk a generated claim.
+func (s *scope) createsDisk(name, disk string) bool {
+	index := vmpolicy.IndexOf(s.Plane, name)
+	generated := vmpolicy.VolumeName(name, disk)
+	if index < 0 || s.specVolume(name, generated) == nil || s.isAdoptedVolume(name, generated) {
 		return false
 	}
-	original := vmpolicy.VolumeName(assignment.Member, assignment.Disk)
-	wasCreated := s.specVolume(assignment.Member, original) != nil && !s.isAdoptedVolume(assignment.Member, original)
-	followsDataVolume := hasOwnerOfKind(claim, "DataVolume") && !isOwnedByNamespace(claim)
-	return wasCreated && !followsDataVolume
+	vm, err := vmpolicy.Machine(s.Plane, index, vmpolicy.Capabilities{})
+	return err == nil && slices.Contains(vmpolicy.DiskClaims(vm), generated) // spec.template can put another in its place
+}
+
+// recordConfirmation notes on the member's claims that the user has confirmed them. One without that note is kept.
+func (s *scope) recordConfirmation(ctx context.Context, m *quorum.Member) (err error) {
+	for i := range m.Evidence.Disks {
+		d := &m.Evidence.Disks[i]
+		if assignment := m.Evidence.ConfirmedAssignment(d); assignment != "" && !s.isShared(m, d.ClaimName) {
+			err = errors.Join(err, s.changeClaim(ctx, d.Claim, func(claim *corev1.PersistentVolumeClaim) {
+				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, assignment)
+				claim.Labels = labels.Merge(claim.Labels, labels.Set{markers.Cluster: s.Name, markers.Member: m.Name})
+			}))
+		}
+	}
+	return err
 }
 
 // deleteDisk deletes in the foreground, so that a DataVolume is gone only once its claim is.

@@ -31,6 +31,8 @@ type Assignment struct {
 	// AcceptedBy is the UID of the control plane that has accepted the claim's content. It is empty while the member uses
 	// the claim with a [Fault].
 	AcceptedBy types.UID `json:"acceptedBy,omitempty"`
+	// ConfirmedBy is the UID of the control plane whose confirmation has named the claim, if its spec does not create it.
+	ConfirmedBy types.UID `json:"confirmedBy,omitempty"`
 	// Superseded is true once another claim has taken this one's place.
 	Superseded bool `json:"superseded,omitempty"`
 }
@@ -130,11 +132,23 @@ func (e *Evidence) assignmentFor(d *Disk) (next Assignment, found bool) {
 		return next, false
 	}
 	next = Assignment{Version: assignmentVersion, Member: e.objects.Name, Disk: d.Name, Claim: d.ClaimName}
+	next.ConfirmedBy = d.assignment.ConfirmedBy
 	if d.Fault == "" {
 		next.AcceptedBy = e.objects.Plane.UID
 	}
 	// A claim that is only in the VM's template may be the blank destination of an interrupted storage migration.
 	return next, d.Fault != Replaced || e.objects.isRunning()
+}
+
+// ConfirmedAssignment returns the assignment that records the user's confirmation of the disk's claim, or "" if there is
+// nothing to write. It does not accept the claim, so it waits for neither the status nor the VM, which spend the token.
+func (e *Evidence) ConfirmedAssignment(d *Disk) string {
+	if !d.isConfirmed || d.hasNewerAssignment || d.assignment.ConfirmedBy == e.objects.Plane.UID {
+		return ""
+	}
+	next := cmp.Or(d.assignment, Assignment{Version: assignmentVersion, Member: e.objects.Name, Disk: d.Name, Claim: d.ClaimName})
+	next.ConfirmedBy = e.objects.Plane.UID
+	return record.Encode(next)
 }
 
 // Superseded returns the claims whose place the disk's claim has taken, each with its next annotation. The accepted claim

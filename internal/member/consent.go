@@ -34,7 +34,17 @@ func (a *assessment) applyConsent() {
 		return
 	}
 	a.confirmed = true
+	a.markConfirmedClaims()
 	a.acceptDisks()
+}
+
+// markConfirmedClaims marks the claims that [Evidence.Consequences] names in place of the spec's.
+func (a *assessment) markConfirmedClaims() {
+	for i := range a.Disks {
+		d := &a.Disks[i]
+		isNamed := d.specClaim != "" || d.isLost()
+		d.isConfirmed = isNamed && d.Claim != nil && !a.canCreate(d.ClaimName)
+	}
 }
 
 // acceptDisks takes the member's disks as they are, but only once all exist: the token covers the set of lost disks, and
@@ -96,6 +106,8 @@ func (e *Evidence) Consequences() []string {
 		d := &e.Disks[i]
 		if d.specClaim != "" {
 			all = append(all, "gets the PersistentVolumeClaim "+d.ClaimName+", which it last used as its disk "+d.Name)
+		} else if e.NeedsVM && d.Claim != nil {
+			all = append(all, "gets the PersistentVolumeClaim "+d.ClaimName+" as its disk "+d.Name)
 		}
 		switch d.Fault {
 		case Missing:

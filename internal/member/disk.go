@@ -28,6 +28,8 @@ type Disk struct {
 	// awaitsStatus is true from the acceptance of a claim until the status lists it. Its annotations wait for that, because
 	// the status is one write for all disks of all members: after a crash, either all are accepted or none is.
 	awaitsStatus bool
+	// isConfirmed is true while a confirmation names an existing claim that the spec does not create.
+	isConfirmed bool
 	// assignment is the claim's, if that is for this member.
 	assignment         Assignment
 	hasNewerAssignment bool

@@ -371,8 +371,9 @@ spec:
               deletionPolicy:
                 default: Retain
                 description: |-
-                  DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created or its members
-                  have used. A later member of the same name reuses retained disks.
+                  DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created, taken over
+                  from one of the same name, or had confirmed in their place, and to blank DataVolumes in members. Any other claim,
+                  such as one from template, is kept. A later member of the same name reuses retained disks.
                 enum:
                 - Retain
                 - Delete
