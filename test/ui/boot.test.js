@@ -82,7 +82,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await page.getByLabel('Image URL').fill(`${images.url}/new.iso`);
     await button(page, 'Boot from ISO').click();
     await page.getByRole('dialog').getByText('The disks may contain data').waitFor();
-    await page.getByLabel('Do not wait for the guest').check();
+    await page.getByRole('group', { name: 'Optional' }).getByLabel('Do not wait for the guest').check();
     const reset = page.waitForRequest(/BootImage$/);
     await consent(page, 'Boot');
     assert.deepEqual((await reset).postDataJSON(), {

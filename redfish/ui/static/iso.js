@@ -41,7 +41,7 @@ function propose(image, systems, subject) {
     el('p', {}, `The image is imported first. Only then does it go into the virtual CD, and ${start} from it once.`),
     types.includes('ForceRestart') && el('p', {}, 'A VM without a guest that can shut down is restarted by force.'),
     afterwards && el('p', {}, `After this one boot, the VM boots from ${afterwards}.`),
-    types.includes('GracefulRestart') && ui.checkField('Do not wait for the guest to shut down', force),
+    types.includes('GracefulRestart') && forceOption(force),
   ];
   return {
     question: { title: `Boot ${subject} from this ISO?`, action: 'Boot' },
@@ -55,6 +55,17 @@ function propose(image, systems, subject) {
       },
     }),
   };
+}
+
+/** Has a frame, so that it is not taken for one of the required consents. @param {HTMLInputElement} box */
+function forceOption(box) {
+  return el(
+    'fieldset',
+    { class: 'card' },
+    el('legend', {}, 'Optional'),
+    ui.checkField('Do not wait for the guest to shut down', box),
+    ui.muted('This cuts the power, so unsaved data is lost.'),
+  );
 }
 
 /** "On" is refused if the VM has started since the user was asked. @param {System} system @param {boolean} force */
