@@ -80,8 +80,6 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 func TestResetWarningRestsOnLiveReads(t *testing.T) {
 	t.Parallel()
 	s, b := startProtectedMembers(t, "Off")
-	b.resetVM(t, "prod-2", redfish.ResetOn)
-	b.waitFor(t, "prod-0", func(m *model.Machine) bool { return m.Quorum.Healthy == 3 })
 	reset := func(resetType redfish.ResetType) string {
 		_, warning, err := b.systemNamed(t, "prod-0").ResetWithWarning(t.Context(), resetType)
 		require.NoError(t, err)
@@ -104,11 +102,12 @@ func TestResetWarningRestsOnLiveReads(t *testing.T) {
 func TestVMThatOnlyHasTheLabelCountsForItselfButNotForTheMembers(t *testing.T) {
 	t.Parallel()
 	s, b := startProtectedMembers(t, "Off")
+	b.resetVM(t, "prod-2", redfish.ResetForceOff)
 	report := b.reportOf(t, "prod-2")
 	report.Members, report.Established = []string{"prod-2", "prod-3", "prod-4"}, true
 	s.setReport(t, b, "prod-2", report) // none of these members runs, but prod-0 and prod-1 do
 	member := b.waitFor(t, "prod-2", func(m *model.Machine) bool { return m.VM.OptionalFields().Member != nil })
-	require.Equal(t, model.Quorum{State: model.QuorumLost, Members: 3}, member.Quorum)
+	require.Equal(t, model.Quorum{State: record.QuorumLost, Members: 3}, member.Quorum)
 
 	const want = "it needs 3 of its 4 members, and no other is known to be healthy"
 	other := b.systemNamed(t, "prod-0")

@@ -23,17 +23,18 @@ func (s *system) ResetWithWarning(ctx context.Context, resetType redfish.ResetTy
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", "", err
 	}
-	m, claim, err := s.beginReset(ctx, resetType)
+	reset, err := s.beginReset(ctx, resetType)
 	if err != nil {
 		return "", "", err
 	}
-	warning = s.backend.disruptionWarning(ctx, m, resetType)
+	warning = s.backend.resetWarning(ctx, reset, resetType)
+	m := reset.machine
 	if !m.IsVM(s.VM.UID) {
 		err = redfish.ErrNotFound
 	} else if m, err = s.backend.migrateLegacyNow(ctx, m, true); err == nil {
 		task, err = s.backend.performReset(ctx, m, resetType)
 	}
-	claim.release(ctx, err)
+	reset.claim.release(ctx, err)
 	return task, warning, err
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -31,69 +31,103 @@ func isDisruptive(resetType redfish.ResetType) bool {
 	return resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
 }
 
-// isProtected reports whether reset protection applies: the reset interrupts a ready, annotated member.
+// isProtected reports whether reset protection must count the other members before this reset.
 func isProtected(m *model.Machine, resetType redfish.ResetType) bool {
-	return isDisruptive(resetType) && m.IsReady() && m.VM.Protection != model.ProtectionOff && m.VM.Labels[markers.Cluster] != ""
+	return isDisruptive(resetType) && m.HasResetProtection()
 }
 
-// beginReset returns the live machine if reset protection allows the reset. The caller passes the reset's result to the
-// release method of the claim, which may be nil.
-func (s *system) beginReset(ctx context.Context, resetType redfish.ResetType) (m *model.Machine, claim *resetClaim, err error) {
-	m = s.Machine
+// liveCount is a live read of a protected member's control plane. Both the refusal and the warning come from it.
+type liveCount struct {
+	member *model.Machine
+	quorum model.Quorum
+	// down names the other members that will not go on voting.
+	down []string
+	// claimHolder is the first annotated member, where replicas of all releases keep the [resetClaim].
+	claimHolder apply.Member
+}
+
+// allowedReset is a reset that has passed reset protection.
+type allowedReset struct {
+	// machine has been read live.
+	machine *model.Machine
+	// count is nil if the machine is not protected.
+	count *liveCount
+	// claim may be nil. The caller passes the reset's result to its release method.
+	claim *resetClaim
+}
+
+// beginReset returns an error unless reset protection allows the reset.
+func (s *system) beginReset(ctx context.Context, resetType redfish.ResetType) (_ allowedReset, err error) {
+	m := s.Machine
 	if !isProtected(m, resetType) {
 		if m, err = s.readLive(ctx); err != nil || !isProtected(m, resetType) {
-			return m, nil, err
+			return allowedReset{machine: m}, err
 		}
 	}
 	for range apply.MaxAttempts {
-		var members []apply.Member
-		if m, members, err = s.readMembers(ctx, m.VM.Labels[markers.Cluster]); err != nil || !isProtected(m, resetType) {
-			return m, nil, err
+		var count *liveCount
+		if m, count, err = s.countMembers(ctx, m.ControlPlane()); err != nil || !isProtected(m, resetType) {
+			return allowedReset{machine: m}, err
 		}
-		if err := s.checkSiblings(m, members, resetType); err != nil || m.VM.Protection != model.ProtectionRefuse {
-			return m, nil, err
-		}
-		if len(members) == 0 {
+		if count == nil {
 			continue // the label has changed
 		}
-		claim = &resetClaim{backend: s.backend, on: members[0].Machine, member: m.Key, value: m.VMI.UID + " " + s.backend.Now().UTC().Format(time.RFC3339Nano)}
-		err = s.backend.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(members[0].ClaimVersion, claim.value))
+		if err := s.enforceProtection(count, resetType); err != nil || m.VM.Protection != model.ProtectionRefuse {
+			return allowedReset{machine: m, count: count}, err
+		}
+		value := m.VMI.UID + " " + s.backend.Now().UTC().Format(time.RFC3339Nano)
+		claim := &resetClaim{backend: s.backend, on: count.claimHolder.Machine, member: m.Key, value: value}
+		err = s.backend.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
 		var retry bool
 		if retry, err = s.backend.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err); !retry {
-			return s.backend.store.Get(m.Key), claim, err
+			return allowedReset{machine: s.backend.store.Get(m.Key), count: count, claim: claim}, err
 		}
 	}
-	return nil, nil, apply.Contended(err)
+	return allowedReset{}, apply.Contended(err)
 }
 
-// checkReset returns an error if reset protection would refuse the reset of the live machine now. It claims nothing.
-func (s *system) checkReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) error {
-	if !isProtected(m, resetType) || m.VM.Protection != model.ProtectionRefuse {
-		return nil
+// checkReset returns the warning or the refusal that the reset of the live machine would get now. It claims nothing.
+func (s *system) checkReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (warning string, err error) {
+	var count *liveCount
+	if isProtected(m, resetType) && m.VM.Protection == model.ProtectionRefuse {
+		m, count, err = s.countMembers(ctx, m.ControlPlane())
 	}
-	m, members, err := s.readMembers(ctx, m.VM.Labels[markers.Cluster])
+	if count != nil {
+		err = s.enforceProtection(count, resetType)
+	}
 	if err != nil {
-		return err
+		return "", err
 	}
-	return s.checkSiblings(m, members, resetType)
+	return s.backend.resetWarning(ctx, allowedReset{machine: m, count: count}, resetType), nil
+}
+
+// resetWarning reads the other members only if reset protection has not counted them.
+func (b *Backend) resetWarning(ctx context.Context, reset allowedReset, resetType redfish.ResetType) string {
+	if reset.count == nil {
+		return b.disruptionWarning(ctx, reset.machine, resetType)
+	}
+	return render.DisruptionWarning(reset.count.member, reset.count.quorum)
 }
 
 // claimReset is beginReset for the reconciler. Whoever sees the VM can read a refusal in its task, so that names no
 // other VM.
 func (b *Backend) claimReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (*model.Machine, func(context.Context, error), error) {
 	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
-	current, claim, err := withoutGrants.beginReset(ctx, resetType)
+	reset, err := withoutGrants.beginReset(ctx, resetType)
 	if err != nil {
 		return nil, nil, err
 	}
-	if claim != nil && claim.on.Key == m.Key && claim.on.HasVersionsOf(m) && current.HasVM() && len(current.VM.Requests) == 0 {
+	claim := reset.claim
+	current := reset.machine
+	holdsClaim := claim != nil && claim.on.Key == m.Key && claim.on.HasVersionsOf(m)
+	if holdsClaim && current.HasVM() && len(current.VM.Requests) == 0 {
 		m = m.WithVMVersion(current.VM.ResourceVersion) // the claim is on this VM, and must not count as a change
 	}
 	return m, claim.release, nil
 }
 
-// readMembers returns the live machine and the protected members of a control plane.
-func (s *system) readMembers(ctx context.Context, cluster string) (*model.Machine, []apply.Member, error) {
+// countMembers returns the live machine. The count is nil unless that is still a protected member of this control plane.
+func (s *system) countMembers(ctx context.Context, cluster string) (*model.Machine, *liveCount, error) {
 	members, err := s.backend.client.ReadMembers(ctx, s.Namespace, cluster)
 	if err != nil {
 		return nil, nil, err
@@ -104,29 +138,35 @@ func (s *system) readMembers(ctx context.Context, cluster string) (*model.Machin
 		return m, nil, err
 	}
 	m, err := s.ifVisible(members[i].Machine)
-	return m, slices.DeleteFunc(members, func(m apply.Member) bool { return m.VM.Protection == model.ProtectionOff }), err
+	if err != nil || !m.HasResetProtection() {
+		return m, nil, err
+	}
+	machines := make([]*model.Machine, len(members))
+	for i := range members {
+		machines[i] = members[i].Machine
+	}
+	holder := members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
+	quorum, down := model.CountForReset(m, machines, claimedVMI(holder.Claim, s.backend.Now()))
+	return m, &liveCount{member: m, quorum: quorum, down: down, claimHolder: holder}, nil
 }
 
-// checkSiblings rejects or logs a reset while another member is down or has claimed a reset.
-func (s *system) checkSiblings(m *model.Machine, members []apply.Member, resetType redfish.ResetType) error {
+// enforceProtection rejects or logs a reset while another member is down or about to be. Like the eviction guard, it
+// lets one member go at a time, even if a large control plane could spare two.
+func (s *system) enforceProtection(count *liveCount, resetType redfish.ResetType) error {
 	b := s.backend
-	var down []string
-	for _, other := range members {
-		if other.Key != m.Key && (!other.IsReady() || other.VMI.UID == claimedVMI(members[0].Claim, b.Now())) {
-			down = append(down, other.Name)
-		}
+	m := count.member
+	isRisky := count.quorum.Protects(m) && count.quorum.LacksOthers(m)
+	if !isRisky {
+		return nil
 	}
-	switch {
-	case len(down) == 0:
-	case m.VM.Protection == model.ProtectionRefuse:
+	if m.VM.Protection == model.ProtectionRefuse {
 		b.metrics.riskyResets.WithLabelValues(resultRefused).Inc()
-		return plan.Conflict("Reset protection: another member of this VM's control plane is down " +
-			"or not ready" + s.listVisible(down) + ", so this reset could break etcd quorum. Retry when all other members are ready.")
-	default:
-		b.metrics.riskyResets.WithLabelValues(resultWarned).Inc()
-		b.Logger.Warn("resetting a control-plane member while another member is down",
-			"system", m.EnhancedID(), "namespace", m.Namespace, "reset", string(resetType), "down", down)
+		return plan.Conflict("Reset protection: another member of this VM's control plane is down or not known to be healthy" +
+			s.listVisible(count.down) + ", so this reset could break etcd quorum. Retry when all other members are healthy.")
 	}
+	b.metrics.riskyResets.WithLabelValues(resultWarned).Inc()
+	b.Logger.Warn("resetting a control-plane member while another member is down",
+		"system", m.EnhancedID(), "namespace", m.Namespace, "reset", string(resetType), "down", count.down)
 	return nil
 }
 

@@ -17,19 +17,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// startProtectedMembers runs prod-0 and prod-1 with reset protection. It adds two stopped VMs that must not count as
-// their siblings: a member without the annotation, and a member of another control plane.
+// startProtectedMembers runs three members, of which prod-2 lacks the annotation of reset protection. It adds a stopped
+// member of another control plane, which must not count as their sibling.
 func startProtectedMembers(t *testing.T, mode string, change ...func(*Options)) (*testCluster, *Backend) {
 	t.Helper()
 	s, plane, other := startCluster(t), newControlPlane("cp1"), newControlPlane("cp1")
-	s.createMember(t, plane, 2)
 	plane.Spec.Start, other.Name = true, "other"
+	s.createMember(t, plane, 2)
 	for _, name := range []string{s.createMember(t, plane, 0).Name, s.createMember(t, plane, 1).Name, s.createMember(t, other, 0).Name} {
 		s.annotateVM(t, name, markers.ResetProtection, mode)
 	}
 	b, _ := s.startReplicaWith(t, loopbackMedia, change...)
-	b.waitFor(t, "prod-0", (*model.Machine).IsReady)
-	b.waitFor(t, "prod-1", (*model.Machine).IsReady)
+	b.waitFor(t, "prod-0", func(m *model.Machine) bool { return m.Quorum.Healthy == 3 })
 	return s, b
 }
 

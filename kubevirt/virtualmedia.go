@@ -29,10 +29,10 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}
-	if err := s.checkReset(ctx, m, resetType); err != nil { // it spares the import; the restart is checked again
+	warning, err := s.checkReset(ctx, m, resetType) // it spares the import; the restart is checked again
+	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}
-	warning := s.backend.disruptionWarning(ctx, m, resetType)
 	request := &bootaction.Request{BootRequest: media.BootRequest{Options: options, Medium: medium}, Reset: resetType}
 	task, err := s.backend.bootActions.Begin(ctx, m, request)
 	return task, bootimage.Warnings{Disruption: warning, Unchecked: request.Check.Warning()}, err

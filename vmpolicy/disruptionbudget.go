@@ -8,10 +8,12 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // MinAvailable returns how many of n members must stay up: all but one, and at least a quorum.
-func MinAvailable(n int) int { return max(n/2+1, n-1) }
+func MinAvailable(n int) int { return max(record.Majority(n), n-1) }
 
 // BudgetSpec returns the PDB spec for n members with these template labels. Only an integer minAvailable works. For
 // maxUnavailable and percentages the disruption controller needs the owner's scale, which a VMI lacks, so it would
@@ -96,7 +98,7 @@ func (b pdb) checkLimits(p *controlPlane) (problems []problem) {
 	if b.isOpened() {
 		return nil
 	}
-	want, quorum := MinAvailable(len(p.members)), len(p.members)/2+1
+	want, quorum := MinAvailable(len(p.members)), record.Majority(len(p.members))
 	fix := fmt.Sprintf("set spec.minAvailable to %d and omit spec.maxUnavailable", want)
 	report := func(reason string) { problems = append(problems, problem{RuleDisruptionBudget, reason, fix}) }
 	const unsupported = "does not work for VM pods: no member can be evicted, so drains never finish."

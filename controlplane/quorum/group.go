@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // Group is a control plane: the VMs in a namespace that share a vcp-cluster label. Without a VirtualizedControlPlane it
@@ -73,7 +74,7 @@ func (g *Group) Size() int {
 }
 
 // Quorum returns how many members etcd needs.
-func (g *Group) Quorum() int { return g.Size()/2 + 1 }
+func (g *Group) Quorum() int { return record.Majority(g.Size()) }
 
 // Redundant reports whether quorum survives the loss of a member, which takes at least three.
 func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
@@ -94,22 +95,35 @@ const (
 
 // State returns the current state. A migrating member cannot be evicted, but it keeps running.
 func (g *Group) State() State {
-	healthy := g.Count((*Member).Healthy)
-	running := healthy + g.Count(func(m *Member) bool { return m.Installed && m.Phase == v1alpha1.MemberMigrating })
+	state := g.tally().State()
 	switch {
-	case healthy == g.Size():
+	case g.Count((*Member).Healthy) == g.Size():
 		return Healthy
-	case running >= g.Quorum():
+	case state == record.QuorumHeld:
 		return Held
-	case g.Count(func(m *Member) bool { return m.Installed }) < g.Quorum():
+	case state == record.QuorumNotEstablished:
 		return NotInstalled
+	case state == record.QuorumUnknown:
+		return Unknown
 	case g.isStopped():
 		return Stopped
-	case running+g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberUnknown }) >= g.Quorum():
-		return Unknown
 	default:
 		return Lost
 	}
+}
+
+func (g *Group) tally() record.Tally {
+	installed := g.Count(func(m *Member) bool { return m.Installed })
+	return record.Tally{
+		Members:     g.Size(),
+		Voting:      g.Count((*Member).votes),
+		Unknown:     g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberUnknown }),
+		Established: installed >= g.Quorum(),
+	}
+}
+
+func (m *Member) votes() bool {
+	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing}).Votes()
 }
 
 // isStopped reports whether a quorum of members has been powered off, and no other is meant to run.

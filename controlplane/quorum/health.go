@@ -43,7 +43,7 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 		return
 	}
 	m.Updating = text.Excerpt(verdict.Updating)
-	m.Failing = verdict.Problem != "" && !verdict.Unknown && verdict.Instance == m.Instance
+	m.Failing = verdict.findsFault(m.Instance)
 	switch {
 	case m.Problem != "":
 	case verdict.Problem != "":
@@ -51,6 +51,12 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	default:
 		m.Ready = later(m.Ready, verdict.Since)
 	}
+}
+
+// checkMigration sets Failing if a migrating member is known not to work. verdict may be nil.
+func (m *Member) checkMigration(verdict *Verdict) {
+	failsProbe := !m.Agentless && condition(m.VMI, kubevirtv1.VirtualMachineInstanceReady).Status == corev1.ConditionFalse
+	m.Failing = failsProbe || verdict.findsFault(m.Instance)
 }
 
 // expectsNoAgent is false for an installed guest that has lost its agent: that shows a hang or a reboot long before the

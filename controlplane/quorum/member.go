@@ -43,8 +43,8 @@ type Member struct {
 	Evidence *member.Evidence
 	// Hindrance is why a restart would not restore the member, or "".
 	Hindrance string
-	// Failing is true if the target cluster reports a problem with this VMI, and Unknown if the only problem is that the
-	// target cluster cannot be queried.
+	// Failing is true if the target cluster reports a problem with this VMI, or it is not ready during a migration.
+	// Unknown is true if the only problem is that the target cluster cannot be queried.
 	Failing, Unknown bool
 	// Updating is why the target cluster may be about to take it down itself, or "".
 	Updating string
@@ -194,14 +194,7 @@ func (m *Member) setInstallPhase(t Timing, now time.Time) {
 func (m *Member) Healthy() bool { return m.Phase == v1alpha1.MemberHealthy }
 
 // MayVote reports whether its etcd may be running, regardless of health checks.
-func (m *Member) MayVote() bool {
-	switch m.Phase {
-	case v1alpha1.MemberMissing, v1alpha1.MemberOff, v1alpha1.MemberPending, v1alpha1.MemberStopping, v1alpha1.MemberLeaving:
-		return false
-	default:
-		return true
-	}
-}
+func (m *Member) MayVote() bool { return record.MemberPhase(m.Phase).MayVote() }
 
 // isInTransit reports whether the member is going down or coming back, and needs nobody's help for that.
 func (m *Member) isInTransit() bool {
@@ -215,12 +208,10 @@ func (m *Member) isInTransit() bool {
 
 // isDown reports whether an installed member is known not to work and is not starting, or an installation has timed out.
 func (m *Member) isDown() bool {
-	switch m.Phase {
-	case v1alpha1.MemberHealthy, v1alpha1.MemberStarting, v1alpha1.MemberMigrating, v1alpha1.MemberUnknown, v1alpha1.MemberLeaving:
+	if record.MemberPhase(m.Phase).IsUp() || m.Phase == v1alpha1.MemberLeaving {
 		return false
-	default:
-		return m.Installed || m.Phase == v1alpha1.MemberStalled
 	}
+	return m.Installed || m.Phase == v1alpha1.MemberStalled
 }
 
 func later(a, b time.Time) time.Time {

@@ -67,6 +67,9 @@ func Observe(o *Objects, now time.Time) *Group {
 			m.checkHealth(o.currentVerdict(g, m, now), timing, now)
 			m.checkDisks()
 		}
+		if m.Phase == v1alpha1.MemberMigrating {
+			m.checkMigration(o.currentVerdict(g, m, now))
+		}
 		m.UpdatePhase(timing, now)
 		m.Evidence.SetInstalled(m.Installed)
 		m.explainDisks()

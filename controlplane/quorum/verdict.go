@@ -45,3 +45,9 @@ func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
 	}
 	return v
 }
+
+// findsFault reports whether the target cluster has answered with a problem of this VMI. v may be nil.
+func (v *Verdict) findsFault(instance types.UID) bool {
+	isAnswer := v != nil && !v.Unknown && v.Instance == instance
+	return isAnswer && v.Problem != ""
+}

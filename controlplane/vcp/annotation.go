@@ -19,13 +19,13 @@ import (
 func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	annotations := map[string]string{markers.ResetProtection: "", markers.AwaitsHost: "", markers.HealthyVMI: ""}
 	if protection := s.Plane.Spec.BMC.ResetProtection; protection != "Off" && m.Phase != v1alpha1.MemberLeaving &&
-		(m.Installed || m.VM.Annotations[markers.ResetProtection] != "") { // a member being reinstalled still counts as down
+		(m.Installed || m.VM.Annotations[markers.ResetProtection] != "") { // a reinstallation does not end the protection
 		annotations[markers.ResetProtection] = protection
 	}
 	if s.Hosts.Awaited(s.group, m) {
 		annotations[markers.AwaitsHost] = "true"
 	}
-	if m.Agentless && m.Healthy() {
+	if m.Agentless && countedPhase(m).Votes() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
 	}
 	return annotations
@@ -43,10 +43,9 @@ func (s *scope) reportMembers(ctx context.Context) (err error) {
 }
 
 func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
-	installed := s.group.Count(func(m *quorum.Member) bool { return m.Installed })
 	report := record.MemberReport{
-		VM: string(m.VM.UID), ControlPlane: s.Name, Established: installed >= s.group.Quorum(),
-		VMI: string(m.Instance), Phase: record.MemberPhase(m.Phase), Maintenance: s.describeMaintenance(m),
+		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
+		VMI: string(m.Instance), Phase: countedPhase(m), Maintenance: s.describeMaintenance(m),
 		Unused: unusedDisks(m.Evidence),
 	}
 	for i := range m.Evidence.Disks {
@@ -64,6 +63,11 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		}
 	}
 	return report
+}
+
+// countedPhase is the phase that the server needs in order to count as the controller does.
+func countedPhase(m *quorum.Member) record.MemberPhase {
+	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing})
 }
 
 // unusedDisks returns nil if the disks may contain data.

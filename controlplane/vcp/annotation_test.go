@@ -89,3 +89,19 @@ func TestServerKnowsEveryPhase(t *testing.T) {
 		require.EqualValues(t, phase, record.ParseMemberReport(record.MemberReport{Phase: record.MemberPhase(phase)}.String()).Phase)
 	}
 }
+
+func TestMigrationNeitherGivesNorTakesAVote(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	now := fixture.Started.Add(time.Hour)
+	o.Instances[0].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
+	o.Plane.Status.Members[0].Agentless = true
+	require.Equal(t, record.MemberMigrating, firstReport(o, now).Phase)
+	s := &scope{Objects: o, group: quorum.Observe(o, now)}
+	require.Equal(t, "cp1-prod-0-instance", s.bmcAnnotations(s.group.Members[0])[markers.HealthyVMI], "its VMI is never ready")
+
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+	o.Machines[0].Annotations[markers.TargetHealth] = `{"v":1,"instance":"cp1-prod-0-instance","problem":"etcd is down"}`
+	require.Equal(t, record.MemberUnhealthy, firstReport(o, now).Phase)
+	o.Plane.Status.Members[0].Installed = false
+	require.Equal(t, record.MemberInstalling, firstReport(o, now).Phase)
+}

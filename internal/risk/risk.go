@@ -23,6 +23,9 @@ const (
 	InstallerNeedsImage ID = "InstallerNeedsImage"
 )
 
+// ResetRefused announces that reset protection will refuse the action. No consent changes that.
+const ResetRefused ID = "ResetRefused"
+
 // Risks that are only shown, because they often do no harm, and destroy nothing that was meant to last.
 const (
 	QuorumReduced         ID = "QuorumReduced"
@@ -70,6 +73,8 @@ var catalog = map[ID]Risk{
 	BootEntriesLost:       {Actions: booting},
 	InstallerRepeats:      {Actions: booting},
 	BootsOtherDevice:      {Actions: booting},
+
+	ResetRefused: {Actions: disrupting},
 }
 
 // All returns the ID of every risk, sorted.
@@ -95,6 +100,14 @@ func New(id ID, message, resolution string) Risk {
 	r.ID = id
 	r.Message = message
 	r.Resolution = resolution
+	return r
+}
+
+// SecondResetRefused returns the risk of a member that reset protection lets go down, but not together with another.
+func SecondResetRefused() Risk {
+	r := New(ResetRefused, "Reset protection would stop one member and refuse the others.",
+		"Set spec.bmc.resetProtection to Warn until they are running again.")
+	r.MinSystems = 2
 	return r
 }
 

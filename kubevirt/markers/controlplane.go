@@ -17,7 +17,7 @@ const (
 	// LeftEtcd, set to "true", allows deleting a member beyond spec.replicas.
 	LeftEtcd = Prefix + "left-etcd"
 	// ResetProtection (Warn or Refuse) selects how the BMC handles a reset that takes this member down while another
-	// annotated member is down. The controller sets it on installed members.
+	// member is down. The controller sets it on installed members.
 	ResetProtection = Prefix + "reset-protection"
 )
 

@@ -130,6 +130,7 @@ func TestStoppedControlPlaneBlocksNoDrainAndStartsTogether(t *testing.T) {
 		return e.run(status, slices.Concat([]string{"power"}, action, []string{"cp", "-n", e.namespace, "--insecure"})...)
 	}
 	e.eventually("the members are protected", func() bool { return e.vm("cp-2").Annotations[markers.ResetProtection] != "" })
+	b.waitSystem("cp-0", `"HealthyMembers":3`)
 	require.Contains(t, power(1, "off", "--all"), "nothing was changed")
 	p.patchSpec("bmc: {resetProtection: Warn}")
 	p.waitHealthy()

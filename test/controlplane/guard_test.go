@@ -224,6 +224,7 @@ func TestResetProtectionRejectsSecondReset(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp", "bmc: {resetProtection: Refuse}")
 	b := e.startBMC() // started last, so its cache has the current annotations
+	b.waitSystem("cp-0", `"HealthyMembers":3`)
 	b.reset("cp-0", "ForceOff")
 	status, _ := b.request("cp-1", resetAction, `{"ResetType": "ForceRestart"}`)
 	require.Equal(t, http.StatusConflict, status)

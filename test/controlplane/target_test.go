@@ -144,6 +144,7 @@ func TestGuestsWithoutAgentAreJudgedByTarget(t *testing.T) {
 	})
 
 	b := e.startBMC() // started last, so its cache has the current annotations
+	b.waitSystem("cp-0", `"HealthyMembers":3`)
 	b.reset("cp-0", "ForceRestart")
 	status, _ := b.request("cp-1", resetAction, `{"ResetType": "ForceOff"}`)
 	require.Equal(t, http.StatusConflict, status)

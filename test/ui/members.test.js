@@ -49,6 +49,7 @@ describe('control planes', { concurrency: 2 }, () => {
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.refuse-0/boot' });
     await page.getByLabel('Image URL').fill(`${images.url}/agent.iso`);
     await button(page, 'Boot from ISO').click();
+    await page.getByRole('dialog').getByText('Reset protection refuses this').waitFor();
     await consent(page, 'Boot');
     await alert(page, /Boot from ISO failed.*Reset protection/).waitFor();
     assert.equal((await read('refuse-0')).Boot.BootSourceOverrideEnabled, 'Disabled');

@@ -152,7 +152,7 @@ async function throughCommand({ action, flag }, { name, image, risk, others, ass
   const { status, output } = await server.command([...args, ...(flag?.split(' ') ?? [])]);
   assert.equal(status, 0, output);
   const [beforeTheChange] = output.split(/: (?:sending|inserting)/);
-  assert.ok(flag || beforeTheChange.includes(`warning: ${risk.Message}`), output);
+  assert.ok(beforeTheChange.includes(`warning: ${risk.Message}`), output);
 }
 
 /** @param {Row} row @param {Trial} trial */
@@ -177,7 +177,8 @@ async function throughPage({ action, flag }, { t, name, image, risk, assertUncha
 
 describe('risks', { concurrency: 4 }, () => {
   test('the table has every risk, and the web UI every remedy', () => {
-    assert.deepEqual(Object.keys(table).sort(), definitions.Risk.properties.Id.enum);
+    // Nothing goes ahead despite ResetRefused, so members.test.js has that one.
+    assert.deepEqual([...Object.keys(table), 'ResetRefused'].sort(), definitions.Risk.properties.Id.enum);
     assert.deepEqual(Object.keys(remedies).sort(), definitions.Refusal.properties.RemedyId.enum);
   });
 

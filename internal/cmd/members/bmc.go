@@ -34,7 +34,10 @@ type resource struct {
 			InstanceUID            string
 			RebootRepeatsInstaller bool
 			LosesBootEntries       bool
-			Member                 struct{ MayHoldData bool }
+			Member                 struct {
+				Members     int
+				MayHoldData bool
+			}
 			// UploadVolume is set on a task that waits for a file.
 			UploadVolume string
 		}

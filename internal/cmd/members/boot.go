@@ -20,6 +20,8 @@ type bootOptions struct {
 	image    *image
 	accepted consent
 	dryRun   bool
+	// quorumFlag is that of [change].
+	quorumFlag string
 	// diskFirst puts the disk before the image for this boot. It annotates the VMs through cluster.
 	diskFirst bool
 	cluster   client.Writer
@@ -43,7 +45,7 @@ func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error
 	ctx, stopUploads := context.WithCancel(ctx)
 	defer stopUploads()
 	return vms.apply(ctx, out, change{
-		verb: "boot", action: risk.BootImage, accepted: o.accepted, dryRun: o.dryRun,
+		verb: "boot", action: risk.BootImage, accepted: o.accepted, quorumFlag: o.quorumFlag, dryRun: o.dryRun,
 		create: func(t *tracker) operation { return &bootOperation{tracker: t, bootOptions: o, uploads: sending} },
 	})
 }
@@ -81,7 +83,13 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" {
 		b.report("after this one boot, the VM boots from " + text.Printable(next))
 	}
-	return slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
+	risks = slices.Clone(risks)
+	for i := range risks {
+		if risks[i].ID == risk.GuestRunning { // the server does not know which restart a client will ask for
+			risks[i].Message += " That cuts the power, without a shutdown."
+		}
+	}
+	return slices.DeleteFunc(risks, func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
 }
 
 // mayOverwrite overrules a server of an earlier release, which knows of blank disks only while the controller runs.

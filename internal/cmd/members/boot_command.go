@@ -40,7 +40,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	f.addTo(cmd, 30*time.Minute)
 	f.image.addTo(cmd)
 	flags := cmd.Flags()
-	flags.BoolVar(&f.restart, "restart", false, "force-restart running VMs, all at once")
+	flags.BoolVar(&f.restart, "restart", false, "cut the power of running VMs and restart them, all at once; a whole control plane then loses quorum")
 	flags.BoolVar(&f.reinstall, "reinstall", false, "also boot VMs whose disks may contain data; the image may overwrite them")
 	flags.BoolVar(&f.options.diskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
 	cmdutil.AddDryRunFlag(cmd, &f.options.dryRun, "only run the checks, and print what is at risk")
@@ -55,7 +55,10 @@ func (f *bootFlags) boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 		return fmt.Errorf("--disk-first %w", bmcaccess.ErrNeedsKubernetes)
 	}
 	o.cluster = c.Client
-	restartsWholePlane := f.restart && f.plane != "" && len(f.members) == 0
+	if f.namesWholePlane() {
+		o.quorumFlag = "--restart"
+	}
+	restartsWholePlane := f.restart && f.namesWholePlane()
 	o.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)
 	if o.image, err = f.image.open(ctx, cmd, c); err != nil {
 		return err

@@ -136,8 +136,8 @@ no check has failed; nothing was changed (dry run)
 func TestRiskOfANewerServerNeedsConsentToo(t *testing.T) {
 	vm := &tracker{targetBMC: targetBMC{target: &target{}}}
 	risks := []risk.Risk{{ID: "Future", Message: "It ends.\x1b[2J", Consent: "End it"}}
-	require.NoError(t, vm.checkConsent(risks, consent{"Future"}))
-	err := vm.checkConsent(risks, consent{"DataOverwritten"})
+	require.NoError(t, vm.checkConsent(risks, change{accepted: consent{"Future"}}))
+	err := vm.checkConsent(risks, change{accepted: consent{"DataOverwritten"}})
 	require.ErrorContains(t, err, "use --accept-risk Future.")
 	require.NotContains(t, err.Error(), "\x1b")
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -44,10 +45,17 @@ type change struct {
 	// action is empty if it has no risks.
 	action   risk.Action
 	accepted consent
+	// confirm, if set, takes the place of accepted.
+	confirm confirmation
+	// quorumFlag is the flag that is short for --accept-risk QuorumLoss with this selection, or "".
+	quorumFlag string
 	// dryRun ends the change after its checks.
 	dryRun bool
 	create func(*tracker) operation
 }
+
+// confirmation judges the selection as a whole, once its systems have been read. It returns the user's consent for it.
+type confirmation func(risk.Action, []*tracker) (consent, error)
 
 // apply runs an operation on all VMs in parallel. It changes nothing unless all pass their checks; after that, one
 // failure does not stop the others.
@@ -73,13 +81,18 @@ func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 }
 
 // checkAll reads all systems before it judges any, because some risks come only from acting on several.
-func checkAll(ctx context.Context, trackers []*tracker, c change) error {
+func checkAll(ctx context.Context, trackers []*tracker, c change) (err error) {
 	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
 		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
 			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
 		}
 	}
 	failed := runAll(trackers, func(t *tracker) error { return t.tryBriefly(ctx, t.readBefore) })
+	if failed == "" && c.confirm != nil {
+		if c.accepted, err = c.confirm(c.action, trackers); err != nil {
+			return err
+		}
+	}
 	if failed == "" {
 		failed = runAll(trackers, func(t *tracker) error { return t.checkChange(ctx, c, t.risksOf(c.action, trackers)) })
 	}
@@ -138,13 +151,16 @@ func (t *tracker) readBefore(ctx context.Context) (err error) {
 }
 
 func (t *tracker) checkChange(ctx context.Context, c change, risks []risk.Risk) error {
+	if i := slices.IndexFunc(risks, func(r risk.Risk) bool { return r.ID == risk.ResetRefused }); i >= 0 {
+		return errors.New(text.Printable(risks[i].String()))
+	}
 	return t.tryBriefly(ctx, func(ctx context.Context) error {
 		remaining, err := t.operation.check(ctx, risks)
 		if err != nil {
 			return err
 		}
 		t.showRisks(remaining, c)
-		return t.checkConsent(remaining, c.accepted)
+		return t.checkConsent(remaining, c)
 	})
 }
 

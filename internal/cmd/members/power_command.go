@@ -7,13 +7,14 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -48,7 +49,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	f.addTo(cmd, 10*time.Minute)
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
-	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of all members, which takes the target cluster down, or of several VMs that match --selector")
+	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of several VMs that match --selector, or of one whole control plane, which then loses quorum")
 	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
@@ -62,31 +63,30 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 func (f *powerFlags) stops() bool { return f.action == "off" || f.action == "restart" }
 
 func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) error {
-	if f.stops() && f.vms.Labels != nil && len(vms) > 1 && !f.all {
-		return fmt.Errorf("%d VMs match %s; use --all to take them all down", len(vms), f.vms.Labels)
-	}
-	if f.stops() && vms.hasRefusingSiblings() {
-		return errors.New("nothing was changed: reset protection would stop one member and refuse the others; " +
-			"set spec.bmc.resetProtection to Warn until they are running again")
-	}
-	accepted := f.accepted.with(risk.QuorumLoss, f.all)
+	resetType := resetTypes[f.action].graceful
 	if f.force {
-		return vms.power(ctx, out, resetTypes[f.action].forced, accepted)
+		resetType = resetTypes[f.action].forced
 	}
-	return vms.power(ctx, out, resetTypes[f.action].graceful, accepted)
+	return vms.power(ctx, out, resetType, f.confirmSelection)
 }
 
-// hasRefusingSiblings reports whether two ready VMs of one control plane have the reset protection Refuse.
-func (vms targets) hasRefusingSiblings() bool {
-	refusing := map[string]int{}
-	for _, t := range vms {
-		if plane := t.vm.Labels[markers.Cluster]; plane != "" && t.vm.Status.Ready && t.vm.Annotations[markers.ResetProtection] == "Refuse" {
-			if refusing[plane]++; refusing[plane] > 1 {
-				return true
-			}
-		}
+// confirmSelection requires --all where a selector may have matched more than the user meant. Only those who select
+// exactly one control plane can be taken to mean that it loses quorum.
+func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (consent, error) {
+	isWhole := f.namesWholePlane() || isWholePlane(all)
+	needsAll := f.stops() && f.vms.Labels != nil && len(all) > 1
+	if f.all || !needsAll {
+		return f.accepted.with(risk.QuorumLoss, f.all && isWhole), nil
 	}
-	return false
+	remedy := "which also needs --accept-risk " + string(risk.QuorumLoss)
+	if isWhole {
+		remedy = "which --all accepts"
+	}
+	refusal := fmt.Sprintf("%d VMs match %s (%s); use --all to take them all down", len(all), f.vms.Labels, strings.Join(namesOf(all), ", "))
+	if planes := planesLosingQuorum(action, all); len(planes) > 0 {
+		refusal += "; control plane " + strings.Join(planes, " and ") + " would lose quorum, " + remedy
+	}
+	return nil, errors.New(text.Printable(refusal))
 }
 
 func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {
@@ -120,7 +120,7 @@ func (f *powerFlags) validateAction() error {
 	case f.all && len(f.members) > 0:
 		return errors.New("--all and --member are mutually exclusive")
 	case f.stops() && f.plane != "" && !f.all && len(f.members) == 0:
-		return errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down")
+		return errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum")
 	case f.force && !f.stops():
 		return errors.New("--force applies only to off and restart")
 	case f.output != cmdutil.Text && f.action != "status":

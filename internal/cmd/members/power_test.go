@@ -64,6 +64,7 @@ func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	require.Equal(t, 2, strings.Count(s.run(t, "power status prod"), s.iso))
 
 	out := s.run(t, "eject prod --force")
-	require.ElementsMatch(t, []string{"prod-0: ejected", "prod-1: ejected", "prod-2: no image is inserted", ""}, strings.Split(out, "\n"))
+	const accepted = "prod-1: warning: An installer may still need the image."
+	require.ElementsMatch(t, []string{accepted, "prod-0: ejected", "prod-1: ejected", "prod-2: no image is inserted", ""}, strings.Split(out, "\n"))
 	require.NotContains(t, s.run(t, "power status prod"), s.iso)
 }

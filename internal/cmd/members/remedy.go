@@ -9,6 +9,8 @@ import (
 
 const firmwareField = "spec.template.spec.domain.firmware.bootloader"
 
+const restartRemedy = "To cut its power and restart it, use --restart, which for a whole control plane also accepts the loss of quorum."
+
 // remedies has each of the server's remedies in the terms of boot and replace.
 var remedies = map[remedy.ID]string{
 	remedy.SetImageLogin:     "Use --iso-username, with the password in --iso-password-file.",
@@ -16,8 +18,8 @@ var remedies = map[remedy.ID]string{
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
 	remedy.OverwriteData:     "To go ahead anyway, use --reinstall.",
-	remedy.Restart:           "To restart it, use --restart.",
-	remedy.ForceRestart:      "To restart it, use --restart.",
+	remedy.Restart:           restartRemedy,
+	remedy.ForceRestart:      restartRemedy,
 	remedy.UseBIOS:           "Use an image for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
 	remedy.UseUEFI:           "Use an image for BIOS, or set " + firmwareField + " to {efi: {secureBoot: false}} in the VirtualMachine.",
 }

@@ -32,6 +32,14 @@ func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id))
 // consentFlags holds the flags that are short for --accept-risk.
 var consentFlags = map[risk.ID]string{risk.DataOverwritten: "--reinstall", risk.GuestRunning: "--restart", risk.InstallerNeedsImage: "--force"}
 
+// flagFor returns the flag that accepts the risk.
+func (c change) flagFor(id risk.ID) string {
+	if id == risk.QuorumLoss && c.quorumFlag != "" {
+		return c.quorumFlag
+	}
+	return cmp.Or(consentFlags[id], "--accept-risk "+string(id))
+}
+
 // riskRemedies replaces the resolutions for which there is a flag.
 var riskRemedies = map[risk.ID]string{risk.InstallerRepeats: "If nothing on the disk boots, use --disk-first."}
 
@@ -61,13 +69,19 @@ func (r resource) hasRisk(id risk.ID) bool {
 }
 
 // checkConsent names all risks that lack it, and their flags, at once.
-func (t *tracker) checkConsent(risks []risk.Risk, accepted consent) error {
+func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 	var sentences, flags []string
 	for _, r := range risks {
-		if r.Consent != "" && !accepted.covers(r.ID) {
-			sentences = append(sentences, r.String())
-			flags = append(flags, cmp.Or(consentFlags[r.ID], "--accept-risk "+string(r.ID)))
+		if r.Consent == "" || c.accepted.covers(r.ID) {
+			continue
 		}
+		sentences = append(sentences, r.String())
+		if flag := c.flagFor(r.ID); !slices.Contains(flags, flag) {
+			flags = append(flags, flag)
+		}
+	}
+	if slices.Contains(flags, c.quorumFlag) { // even without that risk now: it may have come up by the next attempt
+		sentences = append(sentences, "For a whole control plane, "+c.quorumFlag+" also accepts the loss of quorum.")
 	}
 	if len(flags) == 0 {
 		return nil
@@ -79,11 +93,15 @@ func (t *tracker) checkConsent(risks []risk.Risk, accepted consent) error {
 	return errors.New(text.Printable(strings.Join(sentences, " ") + " " + remedy + "."))
 }
 
-// showRisks prints those that need no consent. A dry run also prints what the user has consented to.
+// showRisks prints those that need no consent, and those that have it.
 func (t *tracker) showRisks(risks []risk.Risk, c change) {
 	for _, r := range risks {
-		if r.Consent == "" || c.dryRun && c.accepted.covers(r.ID) {
+		isAccepted := c.accepted.covers(r.ID)
+		switch {
+		case r.Consent == "", isAccepted && c.dryRun:
 			t.warn(r.Message, r.Resolution)
+		case isAccepted: // it is too late for advice on how to avoid it
+			t.warn(r.Message, "")
 		}
 	}
 }

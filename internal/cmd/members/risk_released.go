@@ -9,6 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -36,6 +37,10 @@ func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk
 	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the image.", "")
 	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")
 	add(oem.RebootRepeatsInstaller, risk.InstallerRepeats, "The installer's reboot will start the image again.", "")
+	isProtected := oem.ControlPlane != "" && t.vm.Annotations[markers.ResetProtection] == "Refuse"
+	if isProtected && t.vm.Status.Ready {
+		risks = append(risks, risk.SecondResetRefused())
+	}
 	return risks, nil
 }
 

@@ -75,6 +75,9 @@ func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
 	return f.bmc.ValidateWithEnvironment(f.factory, cmd)
 }
 
+// namesWholePlane reports whether the user has given a control plane's name, and has left out none of its members.
+func (f *targetFlags) namesWholePlane() bool { return f.plane != "" && len(f.members) == 0 }
+
 // withTargets is [cmdutil.Factory.WithCluster] for a command that works on the selected VMs.
 func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection, targets) error) *cobra.Command {
 	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {

@@ -12,31 +12,54 @@ const MaxMembers = 32
 
 // Quorum summarizes a control plane. The zero value means that nothing is known.
 type Quorum struct {
-	State QuorumState
+	State record.QuorumState
 	// Members includes those whose VM is missing. Voting is Healthy plus those that keep working during a live migration.
 	Members, Healthy, Voting uint8
 	// Restarting counts the voting members that restart as soon as an image has been imported.
 	Restarting uint8
 }
 
-// QuorumState says whether enough members work.
-type QuorumState uint8
-
-const (
-	QuorumUnknown QuorumState = iota
-	QuorumHeld
-	QuorumLost
-	QuorumNotEstablished
-)
-
 // Needed returns how many members etcd needs.
-func (q Quorum) Needed() uint8 { return q.Members/2 + 1 }
+func (q Quorum) Needed() int { return record.Majority(int(q.Members)) }
+
+// Without returns the tally once m, whose summary q is, has gone down along with those that are about to restart.
+func (q Quorum) Without(m *Machine) record.Tally {
+	rest := record.Tally{Members: int(q.Members), Voting: int(q.Voting - q.Restarting)}
+	if m.KeepsVoting() {
+		rest.Voting--
+	}
+	return rest
+}
+
+// LacksOthers reports whether a member other than m, whose summary q is, is not known to go on voting.
+func (q Quorum) LacksOthers(m *Machine) bool {
+	isUncounted := q.Members == 0
+	rest := q.Without(m)
+	return isUncounted || rest.Voting < rest.Members-1
+}
+
+// Protects reports whether reset protection lets m, whose summary q is, go down only while all other members vote. A
+// first installation has no quorum to lose.
+func (q Quorum) Protects(m *Machine) bool {
+	return m.HasResetProtection() && q.State != record.QuorumNotEstablished
+}
+
+// HasResetProtection is false for a member that is down, so that it can always be fenced.
+func (m *Machine) HasResetProtection() bool {
+	isAnnotatedMember := m.ControlPlane() != "" && m.VM.Protection != ProtectionOff
+	return isAnnotatedMember && m.IsReady() && m.MemberPhase().IsUp()
+}
 
 // IsVoting reports whether the member counts towards quorum now.
 func (m *Machine) IsVoting() bool {
-	phase := m.MemberPhase()
-	return phase == record.MemberHealthy || phase == record.MemberMigrating && m.IsReady() && m.memberReport().Established
+	// The controller may be down, or of a release that reports every migrating member as such.
+	report := m.memberReport()
+	guest := record.Guest{Installed: report != nil && report.Established, Failing: !m.IsReady()}
+	return m.MemberPhase().Counted(guest).Votes()
 }
+
+// KeepsVoting reports whether the member votes and is not about to restart.
+func (m *Machine) KeepsVoting() bool { return m.IsVoting() && !m.IsAboutToRestart() }
 
 // IsAboutToRestart reports whether the member votes only until KubeVirt.BootImage has imported its image.
 func (m *Machine) IsAboutToRestart() bool { return m.BootAction().Is(ActionImporting) && m.IsVoting() }
@@ -48,24 +71,37 @@ func CountQuorum(machines []*Machine) Quorum {
 		return Quorum{}
 	}
 	var q Quorum
-	var unknown uint8
+	var unknown int
 	for _, m := range members {
 		q = q.with(m)
 		if m != nil && m.MemberPhase() == record.MemberUnknown {
 			unknown++
 		}
 	}
-	switch {
-	case q.Voting >= q.Needed():
-		q.State = QuorumHeld
-	case q.Voting+unknown >= q.Needed():
-		q.State = QuorumUnknown
-	case isEstablished(machines, q.Needed()):
-		q.State = QuorumLost
-	default:
-		q.State = QuorumNotEstablished
-	}
+	tally := record.Tally{Members: int(q.Members), Voting: int(q.Voting), Unknown: unknown, Established: isEstablished(machines, q.Needed())}
+	q.State = tally.State()
 	return q
+}
+
+// CountForReset returns the summary for m, one of machines, and names the other members that will not go on voting.
+// resetVMI is the UID of a VMI whose reset has been allowed but may not show yet, or "".
+func CountForReset(m *Machine, machines []*Machine, resetVMI string) (q Quorum, down []string) {
+	q = CountQuorum(machines).For(m, machines)
+	if q.Members == 0 {
+		return q, nil
+	}
+	for name, other := range membersByName(machines) {
+		switch {
+		case name == m.Name:
+		case other == nil, !other.KeepsVoting():
+			down = append(down, name)
+		case other.VMI.UID == resetVMI:
+			down = append(down, name)
+			q.Voting--
+		}
+	}
+	slices.Sort(down)
+	return q, down
 }
 
 // For returns the summary by which a disruption of m, one of machines, is judged. A running VM that is not known to be a
@@ -129,8 +165,8 @@ func membersByName(machines []*Machine) map[string]*Machine {
 }
 
 // isEstablished reports whether a quorum has been installed. Without a report, any VM that has run may have been.
-func isEstablished(machines []*Machine, needed uint8) bool {
-	var started uint8
+func isEstablished(machines []*Machine, needed int) bool {
+	var started int
 	for _, m := range machines {
 		r := m.memberReport()
 		if r != nil && r.Established {

@@ -2,7 +2,6 @@ package render
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -11,9 +10,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-var quorumStates = map[model.QuorumState]redfish.Quorum{
-	model.QuorumUnknown: redfish.QuorumUnknown, model.QuorumHeld: redfish.QuorumHeld,
-	model.QuorumLost: redfish.QuorumLost, model.QuorumNotEstablished: redfish.QuorumNotEstablished,
+var quorumStates = map[record.QuorumState]redfish.Quorum{
+	record.QuorumUnknown: redfish.QuorumUnknown, record.QuorumHeld: redfish.QuorumHeld,
+	record.QuorumLost: redfish.QuorumLost, record.QuorumNotEstablished: redfish.QuorumNotEstablished,
 }
 
 const unknownQuorumWarning = "The state of the control plane's other members is unknown, so it may have no quorum without this one."
@@ -43,8 +42,7 @@ func markMemberUnknown(s *redfish.System) {
 
 // CanDisrupt reports whether the VM is a member whose etcd may be working.
 func CanDisrupt(m *model.Machine) bool {
-	down := []record.MemberPhase{record.MemberPending, record.MemberStopping, record.MemberLeaving}
-	return m.ControlPlane() != "" && m.IsActive() && !m.IsPaused() && !slices.Contains(down, m.MemberPhase())
+	return m.ControlPlane() != "" && m.IsActive() && !m.IsPaused() && m.MemberPhase().MayVote()
 }
 
 // DisruptionWarning says why the control plane cannot spare the member now, or returns "".
@@ -57,23 +55,25 @@ func DisruptionWarning(m *model.Machine, q model.Quorum) string {
 
 // quorumRisks returns the risk of disrupting only this member, if any, and then that of disrupting several.
 func quorumRisks(m *model.Machine, q model.Quorum) (list []risk.Risk) {
-	if !CanDisrupt(m) || q.State == model.QuorumNotEstablished && !mayBeInstalled(m) {
+	isFirstInstallation := q.State == record.QuorumNotEstablished && !mayBeInstalled(m)
+	if !CanDisrupt(m) || isFirstInstallation {
 		return nil
 	}
 	if q.Members == 0 {
 		return []risk.Risk{quorumLoss(unknownQuorumWarning)}
 	}
-	others, count := countOthers(m, q)
+	rest := q.Without(m)
+	count := describeCount(m, q)
 	switch {
 	case q.Members == 1:
 		return []risk.Risk{risk.New(risk.QuorumLoss, "This is the only member of its control plane, so the cluster is down without it.", "")}
-	case others < q.Needed():
+	case rest.Spare() < 0:
 		return []risk.Risk{quorumLoss("The control plane has no quorum without this member: " + count)}
-	case others < q.Members-1:
+	case q.LacksOthers(m):
 		list = append(list, risk.New(risk.QuorumReduced, "Another member is down, but the control plane keeps quorum without this one: "+count, ""))
 	}
-	if keepsVoting(m) {
-		spare := int(others + 1 - q.Needed())
+	if m.KeepsVoting() {
+		spare := rest.Spare() + 1 // with this member
 		message := fmt.Sprintf("The control plane has no quorum without these members: it needs %d of its %d, and can spare %d now.", q.Needed(), q.Members, spare)
 		together := risk.New(risk.QuorumLoss, message, "Take them down one at a time.")
 		together.MinSystems = spare + 1
@@ -86,29 +86,39 @@ func quorumLoss(message string) risk.Risk {
 	return risk.New(risk.QuorumLoss, message, "Wait until the other members are healthy.")
 }
 
-func keepsVoting(m *model.Machine) bool { return m.IsVoting() && !m.IsAboutToRestart() }
+// protectionRisks announces what reset protection will refuse, so that a client does not stop halfway through several VMs.
+func protectionRisks(m *model.Machine, q model.Quorum) []risk.Risk {
+	refuses := q.Protects(m) && m.VM.Protection == model.ProtectionRefuse
+	switch {
+	case !refuses, q.Members == 1:
+		return nil
+	case q.LacksOthers(m):
+		return []risk.Risk{risk.New(risk.ResetRefused, "Reset protection refuses this while another member is down.",
+			"Wait until the other members are healthy, or set spec.bmc.resetProtection to Warn.")}
+	default:
+		return []risk.Risk{risk.SecondResetRefused()}
+	}
+}
 
 // mayBeInstalled includes a stalled member, which may be a working one that has no guest agent.
 func mayBeInstalled(m *model.Machine) bool {
 	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == record.MemberStalled
 }
 
-// countOthers returns how many other members will go on voting, and a sentence's end that compares them with the quorum.
-func countOthers(m *model.Machine, q model.Quorum) (others uint8, count string) {
-	others, restarting := q.Voting-q.Restarting, q.Restarting
-	if keepsVoting(m) {
-		others--
-	} else if m.IsAboutToRestart() {
+// describeCount returns a sentence's end that compares the other members with the quorum.
+func describeCount(m *model.Machine, q model.Quorum) string {
+	restarting := q.Restarting
+	if m.IsAboutToRestart() {
 		restarting--
 	}
-	count = fmt.Sprintf("it needs %d of its %d members, and %s known to be healthy", q.Needed(), q.Members, describeOthers(others))
+	count := fmt.Sprintf("it needs %d of its %d members, and %s known to be healthy", q.Needed(), q.Members, describeOthers(q.Without(m).Voting))
 	if restarting > 0 {
-		return others, fmt.Sprintf("%s, apart from %d about to restart from an image.", count, restarting)
+		return fmt.Sprintf("%s, apart from %d about to restart from an image.", count, restarting)
 	}
-	return others, count + "."
+	return count + "."
 }
 
-func describeOthers(n uint8) string {
+func describeOthers(n int) string {
 	switch n {
 	case 0:
 		return "no other is"

@@ -148,9 +148,43 @@ func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
 
 func TestOutageMakesAMemberUnknown(t *testing.T) {
 	m := newMember("blank+first")
-	m.Quorum = model.Quorum{State: model.QuorumHeld, Members: 3, Healthy: 3, Voting: 3}
+	m.Quorum = model.Quorum{State: record.QuorumHeld, Members: 3, Healthy: 3, Voting: 3}
 	in := Input{Now: modeltest.Noon, UnreachableSince: modeltest.Noon, PVCSize: func(model.Key) int64 { return 0 }}
 	want := &redfish.Member{Phase: "Unknown", Members: 3, Quorum: redfish.QuorumUnknown, MayHoldData: true, DisruptionWarning: unknownQuorumWarning}
 	require.Equal(t, want, System(m, in).KubeVirt.Member)
 	require.Nil(t, System(modeltest.Machine(model.Always, "running"), in).KubeVirt.Member)
+}
+
+func TestResetProtectionAnnouncesFromHowManyMembersItRefuses(t *testing.T) {
+	const never = 0
+	for vms, want := range map[string]int{
+		"healthy":                                 never,
+		"healthy healthy":                         2,
+		"healthy off":                             1,
+		"healthy healthy healthy":                 2,
+		"healthy healthy Unhealthy":               1,
+		"Unknown healthy off":                     1,
+		"Unhealthy healthy off":                   never,
+		"paused healthy off":                      never,
+		"lost healthy off":                        never,
+		"new new+Installing new+off":              never,
+		"healthy healthy healthy healthy healthy": 2,
+		"healthy healthy healthy healthy off":     1,
+	} {
+		var machines []*model.Machine
+		for i, changes := range strings.Fields(vms) {
+			m := newMember(changes)
+			m.Name = strconv.Itoa(i)
+			machines = append(machines, m)
+		}
+		first := machines[0]
+		first.VM.Protection = model.ProtectionWarn
+		require.Empty(t, protectionRisks(first, model.CountQuorum(machines)), vms)
+		first.VM.Protection = model.ProtectionRefuse
+		got := never
+		for _, r := range protectionRisks(first, model.CountQuorum(machines)) {
+			got = max(r.MinSystems, 1)
+		}
+		require.Equal(t, want, got, vms)
+	}
 }

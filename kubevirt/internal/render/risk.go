@@ -56,7 +56,7 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 	if m.ControlPlane() != "" && in.isOutOfDate() {
 		return []risk.Risk{quorumLoss(unknownQuorumWarning)}
 	}
-	return quorumRisks(m, m.Quorum)
+	return append(quorumRisks(m, m.Quorum), protectionRisks(m, m.Quorum)...)
 }
 
 // guestRisks are about what runs now.

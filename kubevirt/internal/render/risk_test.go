@@ -152,7 +152,7 @@ func TestQuorumRiskCountsMembersThatGoDownTogether(t *testing.T) {
 		"QuorumReduced/0 QuorumLoss/2": {Members: 5, Voting: 4},
 	} {
 		var got []string
-		q.State = model.QuorumHeld
+		q.State = record.QuorumHeld
 		for _, r := range quorumRisks(newMember("healthy"), q) {
 			got = append(got, string(r.ID)+"/"+strconv.Itoa(r.MinSystems))
 		}
