@@ -180,6 +180,7 @@ func (k *keyWriter) vm(vm *vmState) {
 	k.text(string(vm.statusStrategy))
 	k.counter(vmiCounter, int64(vm.reportedVMI))
 	k.time(vm.readyChanged)
+	k.flags(vm.hasStartFailure)
 }
 
 func (k *keyWriter) vmi(vmi *vmiState) {

@@ -26,6 +26,8 @@ type vmState struct {
 	reportedVMI int
 	// readyChanged is the time of the Ready condition, which changes whenever a VMI comes or goes.
 	readyChanged time.Time
+	// hasStartFailure is true if the last VMI is gone and never ran. The planners ask that only under RerunOnFailure.
+	hasStartFailure bool
 }
 
 // vmiState is the zero value if there is no VMI.
@@ -350,6 +352,9 @@ func (c *cluster) updateStatus() (changed bool) {
 	if c.vmi.exists() {
 		c.vm.observedGeneration = c.vmi.generation
 	}
+	if c.vmi.exists() || c.strategy() != model.RerunOnFailure {
+		c.vm.hasStartFailure = false
+	}
 	c.vm.statusStrategy = c.strategy()
 	c.touchVM()
 	return true
@@ -360,6 +365,8 @@ func (c *cluster) advanceVMI() string {
 	vmi := c.vmi
 	switch {
 	case vmi.isFinal() && vmi.deleted && c.vm.reportedVMI == vmi.number: // virt-controller has a finalizer on it
+		// The watches get this with the update of the status that follows.
+		c.vm.hasStartFailure = c.strategy() == model.RerunOnFailure && vmi.runningSince.IsZero()
 		c.vmi = vmiState{}
 		c.touchVMI()
 		return "the VMI is gone"
@@ -408,6 +415,11 @@ func (v vmState) object() *model.VM {
 	vm.Requests = v.requests
 	vm.StatusStrategy = v.statusStrategy
 	vm.HasVMI = v.reportedVMI > 0
+	if v.hasStartFailure {
+		fields := vm.OptionalFields()
+		fields.StartFailures = 1
+		vm.Optional = &fields
+	}
 	ready := model.Condition{Kind: "Ready", Status: "False", Reason: "VMINotExists", Since: v.readyChanged}
 	if vm.HasVMI {
 		ready.Reason = "GuestNotRunning"
