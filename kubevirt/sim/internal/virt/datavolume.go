@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
@@ -129,8 +130,9 @@ func (v *Virt) createDataVolumes(vm *vmObject) (bool, error) {
 }
 
 func newDataVolume(vm *vmObject, t *kubevirtv1.DataVolumeTemplateSpec) *cdiv1beta1.DataVolume {
+	creator := labels.Set{kubevirtv1.CreatedByLabel: string(vm.UID)}
 	return &cdiv1beta1.DataVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: t.Name, Namespace: vm.Namespace, Labels: t.Labels, Annotations: t.Annotations,
+		ObjectMeta: metav1.ObjectMeta{Name: t.Name, Namespace: vm.Namespace, Labels: labels.Merge(t.Labels, creator), Annotations: t.Annotations,
 			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(vm, kubevirtv1.VirtualMachineGroupVersionKind)}},
 		Spec: t.Spec,
 	}

@@ -47,7 +47,7 @@ func (v *Virt) reconcilePVC(key store.Key) error {
 	if class == nil || (waitsForConsumer(class) && pvc.Annotations[selectedNodeAnnotation] == "") {
 		return nil
 	}
-	_, err = update(v.Store, resource.PersistentVolumeClaims, key, spec|status, func(pvc *corev1.PersistentVolumeClaim) error {
+	_, err = update(v.Store, resource.PersistentVolumeClaims, key, meta|spec|status, func(pvc *corev1.PersistentVolumeClaim) error {
 		pvc.Spec.StorageClassName = &class.Name
 		setBound(pvc)
 		return nil
@@ -244,8 +244,12 @@ func isBlock(pvc *corev1.PersistentVolumeClaim) bool {
 	return pvc.Spec.VolumeMode != nil && *pvc.Spec.VolumeMode == corev1.PersistentVolumeBlock
 }
 
+// setBound provisions a volume unless the claim names one.
 func setBound(pvc *corev1.PersistentVolumeClaim) {
-	pvc.Spec.VolumeName = "pvc-" + string(pvc.UID)
+	if pvc.Spec.VolumeName == "" {
+		pvc.Spec.VolumeName = "pvc-" + string(pvc.UID)
+		metav1.SetMetaDataAnnotation(&pvc.ObjectMeta, "volume.kubernetes.io/storage-provisioner", "sim.kubevirt-redfish.io")
+	}
 	pvc.Status.Phase = corev1.ClaimBound
 	pvc.Status.AccessModes = pvc.Spec.AccessModes
 	pvc.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: *pvc.Spec.Resources.Requests.Storage()}
