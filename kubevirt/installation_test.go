@@ -34,7 +34,7 @@ func (b *Backend) bootBlankVM(t *testing.T) *model.Machine {
 	m := b.waitFor(t, "new", func(m *model.Machine) bool {
 		return hasRun(m) && m.VM.Annotations.InstallerBoot != "" && m.VM.RunStrategy == model.Always && !m.PendingStart.IsWaiting()
 	})
-	require.False(t, m.VMI.Hardware.BootsInstallerFirst())
+	require.False(t, m.VMI.Hardware.TriesInstallerFirst())
 	return m
 }
 

@@ -47,6 +47,7 @@
         <Property Name="Member" Type="KubeVirt.v1_0_0.Member" Nullable="false"/>
         <Property Name="Risks" Type="Collection(KubeVirt.v1_0_0.Risk)" Nullable="false"/>
         <Property Name="NextFirmware" Type="Edm.String" Nullable="false"/>
+        <Property Name="NextBoot" Type="Collection(Edm.String)" Nullable="false"/>
         <Property Name="BootsAfterImage" Type="Edm.String" Nullable="false"/>
         <Property Name="ImageBoot" Type="KubeVirt.v1_0_0.ImageBoot" Nullable="false"/>
         <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>
@@ -69,6 +70,7 @@
         <Property Name="Message" Type="Edm.String" Nullable="false"/>
         <Property Name="Resolution" Type="Edm.String" Nullable="false"/>
         <Property Name="Consent" Type="Edm.String" Nullable="false"/>
+        <Property Name="OverrideTargets" Type="Collection(Edm.String)" Nullable="false"/>
         <Property Name="MinSystems" Type="Edm.Int64" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ImageBoot">

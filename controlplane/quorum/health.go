@@ -36,8 +36,7 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	m.Agent = condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected).Status == corev1.ConditionTrue
 	m.Agentless = !m.Agent && (m.Agentless || verdict != nil && m.expectsNoAgent(t, now))
-	// An ejected disc may remain in the VMI until the next start.
-	m.Disc = verdict == nil && !m.installerBoot().Disk && hasDisc(&m.VMI.Spec) && nextSpec(m) != nil && hasDisc(nextSpec(m))
+	m.checkBoot(verdict != nil)
 	m.Ready, m.Problem = m.checkGuest(m.Agentless && verdict != nil)
 	if verdict == nil {
 		return

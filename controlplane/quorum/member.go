@@ -34,10 +34,10 @@ type Member struct {
 	Agentless bool
 	// Unschedulable is true while no node fits.
 	Unschedulable bool
-	// Installer is true if the VMI tries CD or network before its disk, and is not known to have booted the disk.
+	// Installer is true if the guest runs from a CD or the network, according to the firmware's output or else the boot order.
 	Installer bool
-	// Disc is true if a blank disk would fall through to a CD and neither the firmware's output nor a target health check
-	// rules that out.
+	// Disc is true if a blank disk would fall through to an installer and neither the firmware's output nor a target health
+	// check rules that out.
 	Disc bool
 	// Evidence says what its disks may hold, and whether they are the ones that it ran on. [Observe] sets it.
 	Evidence *member.Evidence
@@ -87,18 +87,25 @@ func (m *Member) UpdatePhase(t Timing, now time.Time) {
 }
 
 func (m *Member) setRunningPhase(t Timing, now time.Time) {
+	ready := !m.Ready.IsZero()
 	stable := m.Ready.Add(t.Stabilization)
-	switch ready := !m.Ready.IsZero(); {
+	switch {
 	case m.Installer:
-		m.Installed, m.Problem = false, "booted from CD or network"
+		m.Installed = false
+		m.Problem = "booted from CD or network"
 		m.setInstallPhase(t, now)
 	case m.mayRunDisc(t):
-		m.Problem = cmp.Or(m.Problem, "may be running from the inserted ISO; after the installation, run `kubevirt-redfish connect` or eject the ISO")
+		m.Problem = cmp.Or(m.Problem, m.bootDoubt())
 		m.setInstallPhase(t, now)
 	case ready && !now.Before(stable):
-		m.Phase, m.Since, m.Installed, m.InstallingSince = v1alpha1.MemberHealthy, stable, true, time.Time{}
+		m.Phase = v1alpha1.MemberHealthy
+		m.Since = stable
+		m.Installed = true
+		m.InstallingSince = time.Time{}
 	case ready:
-		m.Phase, m.Since, m.Problem = v1alpha1.MemberStarting, m.Ready, "waiting for the "+t.Stabilization.String()+" stabilization period"
+		m.Phase = v1alpha1.MemberStarting
+		m.Since = m.Ready
+		m.Problem = "waiting for the " + t.Stabilization.String() + " stabilization period"
 		if !m.Installed {
 			m.setInstallPhase(t, now)
 		}
@@ -108,7 +115,9 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	case m.Unknown:
 		m.Phase = v1alpha1.MemberUnknown
 	case !m.WasHealthy && now.Before(m.Started.Add(t.Start)):
-		m.Phase, m.Since, m.Until = v1alpha1.MemberStarting, m.Started, m.Started.Add(t.Start)
+		m.Phase = v1alpha1.MemberStarting
+		m.Since = m.Started
+		m.Until = m.Started.Add(t.Start)
 	default:
 		m.Phase = v1alpha1.MemberUnhealthy
 	}

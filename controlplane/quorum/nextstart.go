@@ -1,7 +1,6 @@
 package quorum
 
 import (
-	"math"
 	"slices"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -41,8 +40,9 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	switch strategy := intentOf(m.VM, true).Strategy; {
 	case strategy != record.Always:
 		return "with runStrategy " + string(strategy) + " it would stay off; set the VM's runStrategy to Always, which does not restart it"
-	case bootsInstaller(nextSpec(m)):
-		return "its next start would boot from CD or network; clear its boot override"
+	case bootSequence(nextSpec(m)).BootsInstallerFirst():
+		return "its next start would boot from CD or network; clear its boot override with `kubevirt-redfish eject vm/" + m.Name +
+			" -n " + o.Namespace + " --clear-override`, or give its disk the lowest bootOrder"
 	case o.isPinnedByISO(m) && o.Hosts.Spare(g, m): // without a spare node it waits for its own in any case
 		return pinnedISO
 	default:
@@ -111,24 +111,4 @@ func (o *Objects) isPinnedByISO(m *Member) (pinned bool) {
 		pinned = true
 	}
 	return pinned
-}
-
-// bootsInstaller reports whether the network or a loaded CD-ROM precedes every disk in the boot order. A permanent
-// override to disk, as Ironic leaves behind, does not count.
-func bootsInstaller(spec *kubevirtv1.VirtualMachineInstanceSpec) (installer bool) {
-	first := uint(math.MaxUint)
-	for _, d := range spec.Domain.Devices.Disks {
-		if isBootable(spec, d) && *d.BootOrder < first {
-			first, installer = *d.BootOrder, d.CDRom != nil
-		}
-	}
-	return installer || slices.ContainsFunc(spec.Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.BootOrder != nil && *i.BootOrder < first })
-}
-
-func hasDisc(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
-	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.CDRom != nil && isBootable(spec, d) })
-}
-
-func isBootable(spec *kubevirtv1.VirtualMachineInstanceSpec, d kubevirtv1.Disk) bool {
-	return d.BootOrder != nil && slices.ContainsFunc(spec.Volumes, func(v kubevirtv1.Volume) bool { return v.Name == d.Name })
 }

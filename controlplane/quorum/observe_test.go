@@ -32,7 +32,8 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 	ended := func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Succeeded }
 	cdFirst := func(o *quorum.Objects) { o.Instances[0].Spec.Domain.Devices.Disks[0].BootOrder = new(uint(3)) }
 	disc := func(o *quorum.Objects) {
-		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
+		iso := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}
+		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
 		o.Machines[0].Spec.Template.Spec.Volumes = o.Instances[0].Spec.Volumes
 	}
 	recorded := func(vmiUID string, disk bool) edit {

@@ -33,7 +33,6 @@ func (o *Objects) observeMember(m *Member) {
 		m.Phase = v1alpha1.MemberMigrating
 	default:
 		m.Started = startTime(m.VMI)
-		m.Installer = bootsInstaller(&m.VMI.Spec) && !m.installerBoot().Disk
 	}
 }
 

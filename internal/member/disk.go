@@ -120,6 +120,11 @@ func (o *Objects) ClaimNames() []string {
 			names = append(names, d.ClaimName)
 		}
 	}
+	if o.isPlain() {
+		for _, t := range o.VM.Spec.DataVolumeTemplates {
+			names = append(names, t.Name)
+		}
+	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }

@@ -10,7 +10,8 @@
 // A member's data is on the claims that it last ran on, whatever their names. Any other claim has a [Fault] until it is
 // accepted: by the user, by a storage migration that has succeeded or, if it is a restored copy, by [Objects.RestoreVerified].
 //
-// The server's record of a one-time boot tells of guests that ran while the controller was down.
+// The server's record of a one-time boot tells of guests that ran while the controller was down. A VM without a
+// control plane has no records, and is judged by [record.PlainVM], as in the server.
 //
 // The package does no I/O and reads no clock. It may import API types, vmpolicy, internal/record and kubevirt/markers.
 //

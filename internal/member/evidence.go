@@ -72,15 +72,25 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	for i := range a.Disks {
 		a.observeDisk(&a.Disks[i])
 	}
+	if a.isPlain() {
+		a.Data = a.plainData()
+		a.findFaults()
+	} else {
+		a.applyRecords()
+	}
+	a.applyConsent()
+	a.setInstalled()
+	return &a.Evidence
+}
+
+// applyRecords sets Data and the faults from the controller's records.
+func (a *assessment) applyRecords() {
 	a.setData()
 	a.findFaults()
 	ranUnobserved := a.Data == v1alpha1.DataBlank && a.hasRun() && a.VMI == nil
 	if ranUnobserved || a.hasLostDisks() {
 		a.Data = v1alpha1.DataUsed
 	}
-	a.applyConsent()
-	a.setInstalled()
-	return &a.Evidence
 }
 
 func (a *assessment) observeDisk(d *Disk) {

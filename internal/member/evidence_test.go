@@ -9,8 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
-	kubevirtv1 "kubevirt.io/api/core/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -64,11 +62,6 @@ func oldStatus(status v1alpha1.MemberStatus) edit {
 	return func(o *member.Objects) { o.Plane.Status.Members = []v1alpha1.MemberStatus{status} }
 }
 
-func importsRoot(o *member.Objects) {
-	source := &cdiv1.DataVolumeSource{HTTP: &cdiv1.DataVolumeSourceHTTP{URL: "https://images.example.com/base.qcow2"}}
-	o.VM.Spec.DataVolumeTemplates = []kubevirtv1.DataVolumeTemplateSpec{{ObjectMeta: metav1.ObjectMeta{Name: root}, Spec: cdiv1.DataVolumeSpec{Source: source}}}
-}
-
 func TestOnlyEvidenceMakesADiskBlank(t *testing.T) {
 	old := oldStatus(v1alpha1.MemberStatus{})
 	unmanaged := func(o *member.Objects) { o.Plane = nil }
@@ -108,10 +101,6 @@ func TestOnlyEvidenceMakesADiskBlank(t *testing.T) {
 		"earlier release, being installed":    {"", []edit{runs, oldStatus(v1alpha1.MemberStatus{InstallingSince: &metav1.Time{Time: fixture.Started}})}, v1alpha1.DataFirstInstallation, installing},
 		"earlier release, restored":           {"", []edit{old, func(o *member.Objects) { o.Claims[root].Annotations["cdi.kubevirt.io/storage.populatedFor"] = root }}, v1alpha1.DataUsed, used},
 		"earlier release, retained":           {"", []edit{old, func(o *member.Objects) { o.Plane.CreationTimestamp.Time, o.VM.CreationTimestamp.Time = now, now }}, v1alpha1.DataUsed, used},
-		"worker that never ran":               {"", []edit{unmanaged}, v1alpha1.DataBlank, blank},
-		"new worker on an existing claim":     {"", []edit{unmanaged, func(o *member.Objects) { o.VM.CreationTimestamp.Time = now }}, v1alpha1.DataUsed, used},
-		"new worker on an imported image":     {"", []edit{unmanaged, importsRoot}, v1alpha1.DataUsed, used},
-		"worker that has run":                 {"", []edit{unmanaged, hasRun}, v1alpha1.DataUsed, used},
 		"worker on the disk of a past member": {installed, []edit{unmanaged}, v1alpha1.DataUsed, ""},
 	} {
 		e := member.Assess(stoppedMember(c.record, c.edits...), now)

@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -14,24 +13,9 @@ import (
 )
 
 // ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
-var ClaimKeys = append([]string{RecordAnnotation, AssignmentAnnotation, markers.Cluster, markers.Member, record.VeleroRestoreLabel}, record.RestoreAnnotations...)
+var ClaimKeys = append([]string{RecordAnnotation, AssignmentAnnotation, markers.Cluster, markers.Member}, record.ClaimKeys...)
 
-func isRestored(claim *corev1.PersistentVolumeClaim) bool {
-	var sourceKind string
-	if source := claim.Spec.DataSource; source != nil {
-		sourceKind = source.Kind
-	}
-	return record.IsRestoredClaim(sourceKind, claim.Labels, claim.Annotations)
-}
-
-// hadContent reports whether the VM was created around the claim, or has had an image imported into it.
-func hadContent(claim *corev1.PersistentVolumeClaim, vm *kubevirtv1.VirtualMachine) bool {
-	imported := slices.ContainsFunc(vm.Spec.DataVolumeTemplates, func(template kubevirtv1.DataVolumeTemplateSpec) bool {
-		source := template.Spec.Source
-		return template.Name == claim.Name && (source == nil || source.Blank == nil)
-	})
-	return imported || claim.CreationTimestamp.Before(&vm.CreationTimestamp)
-}
+func isRestored(claim *corev1.PersistentVolumeClaim) bool { return claimFields(claim).IsRestored() }
 
 // status returns the member's entry in the control plane's status, or the zero value.
 func (o *Objects) status() v1alpha1.MemberStatus {
@@ -73,16 +57,12 @@ func (a *assessment) isOwnVM() bool {
 	return a.VM != nil && metav1.IsControlledBy(a.VM, a.Plane) && !a.VM.CreationTimestamp.Before(&a.Plane.CreationTimestamp)
 }
 
-// inferRecord judges a claim that has no record. It is blank only if nothing suggests otherwise, and it belongs to an
-// unmanaged VM or was created by a release that kept no records.
+// inferRecord judges a claim that has no record. It is blank only if nothing suggests otherwise, and it was created by a
+// release that kept no records.
 func (a *assessment) inferRecord(claim *corev1.PersistentVolumeClaim) Record {
 	switch {
-	case a.VM == nil, isRestored(claim):
+	case a.VM == nil, a.Plane == nil, isRestored(claim):
 		return Record{State: Used}
-	case a.Plane == nil && hadContent(claim, a.VM):
-		return Record{State: Used}
-	case a.Plane == nil:
-		return Record{State: Blank, For: a.VM.UID}
 	case !a.hasOldStatus(), !a.isOwnVM(), claim.CreationTimestamp.Before(&a.Plane.CreationTimestamp):
 		return Record{State: Used}
 	case a.Previous.Installed, a.Previous.LastDisruption != nil:

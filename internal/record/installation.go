@@ -29,8 +29,7 @@ type Installation struct {
 	Again bool `json:"again,omitempty"`
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
-	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock. It is
-	// kept only for a VMI that tries those before its disk.
+	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock.
 	Booted time.Time `json:"booted,omitzero"`
 	// Repeated is when the firmware last started the CD or the network again, on the node's clock. The replica that
 	// writes it decides about the restart, so that no two do.
@@ -94,6 +93,20 @@ func (r Installation) LastBoot() time.Time { return cmp.Or(r.Repeated, r.Booted)
 
 // HasShownBoot reports whether the serial console log has shown any boot. Some firmware announces none.
 func (r Installation) HasShownBoot() bool { return r.Disk || !r.LastBoot().IsZero() }
+
+// HasStartedInstaller reports whether the log has shown a boot from the CD or the network. Earlier releases record only
+// Image for most VMIs.
+func (r Installation) HasStartedInstaller() bool {
+	return r.Image == ImageStarted || !r.LastBoot().IsZero()
+}
+
+// HasBootedNothing reports whether the VM's only start since its disks were blank has ended in the firmware. vm and vmi are
+// UIDs, and the latter may be empty. A later VMI changes the observed generation, because the end of the override has
+// changed the template.
+func (r Installation) HasBootedNothing(vm, vmi string, observedGeneration int64) bool {
+	isLastVMI := r.BlankAt == observedGeneration && (vmi == "" || r.Describes(vmi))
+	return r.BlankAt > 0 && r.BelongsTo(vm) && isLastVMI
+}
 
 // MaxInstallerRun ends the doubt about a guest whose boot from disk nobody has seen. It is long because an agent can
 // wait for weeks between an inspection and a deployment, and taking it for an installed system does the greater harm.

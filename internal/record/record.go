@@ -1,7 +1,8 @@
-// Package record defines what the server, the controller and the commands store on a VM for one another.
+// Package record defines what the server, the controller and the commands store on a VM for one another, and what
+// they conclude from that and from the marks that Kubernetes, KubeVirt and CDI leave on its claims.
 //
 // It does no I/O, and imports only kubevirt/markers and internal/text. Read first: [Intent], [PendingStart],
-// [Installation].
+// [Installation], [PlainVM].
 package record
 
 import (
@@ -13,6 +14,9 @@ import (
 // BootRecordAnnotation, on a VM's template, holds what undoes the server's changes of the boot settings. It belongs to
 // the server alone.
 const BootRecordAnnotation = markers.Prefix + "boot-record"
+
+// USBDisk names the disk and the volume of the virtual USB stick, as [markers.CdDisk] does those of the virtual CD.
+const USBDisk = "kubevirt-redfish-usb"
 
 // PersistentStateLabel is KubeVirt's label on the PVC with a VM's EFI variables and TPM state. Its value is the VM's
 // name. It is also the prefix of the PVC's name.

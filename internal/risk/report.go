@@ -8,6 +8,8 @@ type Report struct {
 	Risks []Risk `json:",omitzero"`
 	// NextFirmware is what an image must be bootable with. It is empty if that is unknown.
 	NextFirmware iso.Firmware `json:",omitempty"`
+	// NextBoot names the devices that the next start can boot, in the order in which the firmware tries them.
+	NextBoot []string `json:",omitempty"`
 	// BootsAfterImage names the device that the VM boots once a one-time boot of an image is over, such as "disk root".
 	BootsAfterImage string `json:",omitempty"`
 	// ImageBoot is zero unless the VM runs with a one-time boot of the virtual CD, and its serial console log can be read.

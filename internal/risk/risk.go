@@ -43,10 +43,12 @@ type Action string
 
 // The actions that have risks.
 const (
+	Start   Action = "Start"
 	Stop    Action = "Stop"
 	Restart Action = "Restart"
 	Pause   Action = "Pause"
-	// Eject is about the virtual CD.
+	// Insert and Eject are about the virtual CD.
+	Insert    Action = "Insert"
 	Eject     Action = "Eject"
 	BootImage Action = "BootImage"
 )
@@ -85,6 +87,8 @@ type Risk struct {
 	ID ID `json:"Id"`
 	// Actions are those that have the risk. The slice is shared.
 	Actions []Action
+	// OverrideTargets are the values of BootSourceOverrideTarget with which setting a boot override has the risk.
+	OverrideTargets []string `json:",omitempty"`
 	// Message says what would happen, and Resolution how to avoid that.
 	Message    string
 	Resolution string `json:",omitempty"`
@@ -108,6 +112,14 @@ func SecondResetRefused() Risk {
 	r := New(ResetRefused, "Reset protection would stop one member and refuse the others.",
 		"Set spec.bmc.resetProtection to Warn until they are running again.")
 	r.MinSystems = 2
+	return r
+}
+
+// ArmedInstaller returns [DataOverwritten] for a system whose next start is set to boot the device.
+func ArmedInstaller(device string) Risk {
+	r := New(DataOverwritten, "The next start is set to boot from "+device+", and an installer there may overwrite data on the disks.",
+		"To boot the disk, clear the boot override and eject any image.")
+	r.Actions = []Action{Start, Restart}
 	return r
 }
 

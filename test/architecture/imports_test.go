@@ -28,7 +28,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy",
+		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy",
 		"internal/network", "internal/nodedrain", "internal/quantity", "internal/storageclass", "internal/text", cmdutil + "/vmsize",
 	}
 )

@@ -66,7 +66,7 @@ func (m *Machine) OwnsTerminate() bool {
 func (m *Machine) BootDevices() BootDevices {
 	cd := m.Medium(redfish.MediaCd)
 	withCD := m.Drive(redfish.MediaCd) != nil || cd.Is(MediaReady) && !cd.IsAdopted()
-	return ListBootDevices(&m.VM.Template, m.Override(), withCD)
+	return ListBootDevices(&m.VM.Template, m.Override(), withCD).WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{})))
 }
 
 // BootOrder returns the persistent boot order, which applies without an override.

@@ -54,17 +54,15 @@ func (m *Machine) AsStarted() *Machine {
 	return &next
 }
 
-// BlankTemplatePVCs returns the PVCs that KubeVirt creates blank for the VM, unless they exist.
-func (m *Machine) BlankTemplatePVCs() (names []string) {
-	if m.VM.Labels[markers.ManagedBy] == markers.Product { // the controller creates a member's disks first
-		return nil
+// HasReusedVolume reports whether a disk that the spec declares as blank has a volume that did not begin empty.
+func (m *Machine) HasReusedVolume(claims Claims) bool {
+	if m.VM.Labels[markers.ManagedBy] == markers.Product { // the controller creates a member's disks, and reports on them
+		return false
 	}
-	for _, d := range m.VM.Template.Disks {
-		if d.content == contentBlank && d.PVC != "" {
-			names = append(names, d.PVC)
-		}
-	}
-	return names
+	return slices.ContainsFunc(m.VM.Template.Disks, func(d Disk) bool {
+		origin := m.originOf(&d, claims)
+		return origin.HasBlankTemplate && !origin.BeganEmpty(m.VM.UID)
+	})
 }
 
 // CreatesPVC reports whether KubeVirt creates the PVC from the VM's dataVolumeTemplates.

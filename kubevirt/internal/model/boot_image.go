@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -33,9 +34,7 @@ func (m *Machine) TriesImage() bool {
 	if !m.IsInstallerVMI() || m.VMI.Hardware.Drive(redfish.MediaCd).volume() == "" {
 		return false
 	}
-	order := m.VMI.Hardware.BootSequence()
-	first := slices.IndexFunc(order, func(d redfish.BootDevice) bool { return d.Source != redfish.BootHdd })
-	return first >= 0 && order[first].ID == DiskNames[redfish.MediaCd]
+	return m.VMI.Hardware.firmwareSequence().OneTimeTarget().Name == DiskNames[redfish.MediaCd]
 }
 
 // HasPassedOverImage reports whether the firmware of the active VMI has failed to boot the image, which may have been
@@ -61,36 +60,13 @@ func (m *Machine) BootedBlankDisks() bool {
 	return (isAboutToEnd || hasEndedWithVMI) && a.Blank
 }
 
-// NextBootDevice returns the first device that can boot under the override. It counts on an image in the virtual CD, so
-// there always is one.
-func (m *Machine) NextBootDevice(b *BootState) *BootDevice {
-	template := &m.VM.Template
-	for _, d := range ListBootDevices(template, m.Override(), true).sequence(b) {
-		if template.canBoot(d) {
-			return d
-		}
-	}
-	return nil
-}
-
-func (h *Hardware) canBoot(d *BootDevice) bool {
-	switch {
-	case d.Kind == redfish.BootPxe:
-		return !h.NICs[d.Index].Unbootable
-	case d.Kind == redfish.BootCd && !d.VirtualCD:
-		return h.Disk(d.Name).VolumeKind != ""
-	default:
-		return d.VirtualCD || d.bootable
-	}
-}
-
 // InstallationDisk returns the disk that an installer is expected to write to, or nil: the first persistent one in the
 // boot order or else in the spec, and failing that the first of any kind.
 func (m *Machine) InstallationDisk() *Disk {
 	template, devices := &m.VM.Template, m.BootDevices()
 	var first *Disk
 	for _, device := range slices.Concat(devices.UserSequence(), devices) {
-		if !device.bootable {
+		if !device.isBootableDisk() {
 			continue
 		}
 		d := template.Disk(device.Name)
@@ -115,10 +91,15 @@ func (h *Hardware) Disk(name string) *Disk {
 // MayNeedImage reports whether the guest may be running, or is about to run, an installer from the virtual CD.
 func (m *Machine) MayNeedImage(now time.Time) bool {
 	isOn := m.IsActive() || m.Intent().Power != record.Off
-	if !isOn || !m.Medium(redfish.MediaCd).IsInserted() || m.HasPassedOverImage() {
+	if !isOn || !m.Medium(redfish.MediaCd).IsInserted() {
 		return false
 	}
-	if m.IsInstallerVMI() && m.InstallerBoot().Disk {
+	armed := m.NextBoot().ArmedInstaller
+	isSelected := armed != nil && armed.Kind == redfish.BootCd
+	if isSelected && !m.HasRunningGuest() {
+		return true
+	}
+	if !m.IsActive() || m.HasPassedOverImage() || m.Guest() == bootorder.GuestOnDisk {
 		return false
 	}
 	switch phase := m.MemberPhase(); {
@@ -126,7 +107,8 @@ func (m *Machine) MayNeedImage(now time.Time) bool {
 	case phase == record.MemberHealthy:
 		return false
 	case phase == record.MemberInstalling, phase == record.MemberStalled:
-		return true // for as long as that lasts, because the controller takes a guest without the image for the installed system
+		return true // for as long as that lasts: if the log shows nothing, the controller takes an eject for the end
 	}
-	return m.MayRunInstaller(now) || m.Override().IsArmed() && m.Override().Target == redfish.BootCd
+	hasBootedSelected := isSelected && m.Guest() == bootorder.GuestInstaller // as under Continuous
+	return m.MayRunInstaller(now) || hasBootedSelected
 }

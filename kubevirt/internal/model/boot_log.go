@@ -1,13 +1,12 @@
 package model
 
 import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// Without rebootPolicy, a VMI keeps its boot order across the guest's reboots. The service then follows the log of the
-// serial console. It records when the disk boots, and replaces the VMI when the firmware starts the installer again.
-// With or without rebootPolicy, it follows the log until that shows that the image in the virtual CD has started.
+// The service follows the serial console log of every one-time boot, and records what the firmware starts. Without
+// rebootPolicy, a VMI keeps its boot order across the guest's reboots, so the service also replaces the VMI when the
+// firmware starts the installer again.
 
 // consoleLog is what a spec says about the log of its serial console.
 type consoleLog uint8
@@ -63,8 +62,7 @@ func (m *Machine) CanLogBoots(caps Capabilities) bool {
 	}
 }
 
-// NeedsBootLog reports whether the service would follow the log of a VMI without rebootPolicy Terminate that consumes
-// the override.
+// NeedsBootLog reports whether the service would follow the log of a VMI that consumes the override.
 func (b *BootState) NeedsBootLog() bool { return b.IsArmed() && b.BootsInstallerOnce() }
 
 // ShouldFollowLog reports whether the active VMI has a log that can still tell anything of use. Another replica's record
@@ -81,15 +79,19 @@ func (m *Machine) hasBootLog() bool {
 		return false
 	}
 	installation := m.InstallerBoot()
-	awaitsImage := m.TriesImage() && installation.Image != record.ImageStarted && !installation.Disk
-	return awaitsImage || installation.BlankAt > 0 || m.WatchesReboots()
+	if !installation.Disk || m.WatchesReboots() {
+		return true
+	}
+	// The disk's boot can be recorded just before what it means for the image.
+	awaitsImage := installation.Image == "" && m.TriesImage() && m.VMI.Hardware.TriesInstallerFirst()
+	return awaitsImage || installation.BlankAt > 0
 }
 
 // WatchesReboots reports whether only the log can tell of the installer's reboot.
 func (m *Machine) WatchesReboots() bool {
 	h := &m.VMI.Hardware
 	// Once a disk that comes first has booted, every reboot does the same.
-	return h.RebootPolicy != RebootPolicyTerminate && (h.BootsInstallerFirst() || !m.InstallerBoot().Disk)
+	return h.RebootPolicy != RebootPolicyTerminate && (h.TriesInstallerFirst() || !m.InstallerBoot().Disk)
 }
 
 // CanReadLog reports whether the service reads the log of the installer's VMI.
@@ -102,8 +104,9 @@ func (m *Machine) IsLogFollowed(caps Capabilities) bool {
 	return m.CanReadLog(caps) && m.WatchesReboots()
 }
 
-// BootsInstallerFirst reports whether the firmware tries a CD or the network before any disk.
-func (h *Hardware) BootsInstallerFirst() bool {
+// TriesInstallerFirst reports whether the firmware tries a CD or the network before any disk. An empty drive counts,
+// because it can get a disc before the guest reboots.
+func (h *Hardware) TriesInstallerFirst() bool {
 	order := h.BootSequence()
 	return len(order) > 0 && order[0].Source != redfish.BootHdd
 }
@@ -111,7 +114,7 @@ func (h *Hardware) BootsInstallerFirst() bool {
 // MustRestartAtReboot reports whether the active VMI would boot its installer again although a physical server would
 // not. A new one-time override needs a new VMI too, since only that consumes it.
 func (m *Machine) MustRestartAtReboot() bool {
-	if !m.VMI.Hardware.BootsInstallerFirst() {
+	if !m.WatchesReboots() || !m.VMI.Hardware.TriesInstallerFirst() {
 		return false
 	}
 	next := m.BootDevices().sequence(m.Override())

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -16,9 +17,10 @@ type BootDevice struct {
 	Index int
 	// The current bootOrder, the one that the user set, and the one to write. 0 means unset.
 	Order, UserOrder, DesiredOrder int64
-	// bootable is true for a disk that can hold an operating system, unlike a cloud-init disk.
-	bootable  bool
-	VirtualCD bool
+	medium                         bootorder.Medium
+	VirtualCD                      bool
+	// besideImage is true for the other CD-ROM drives of a VM whose virtual CD holds an image.
+	besideImage bool
 	// Implicit is true for a disk that the user did not list.
 	Implicit bool
 	// MemoryDump is true for a volume that must not have a disk. Earlier releases gave it one.
@@ -37,7 +39,9 @@ func ListBootDevices(h *Hardware, b *BootState, withCD bool) BootDevices {
 		case !h.isMediaDrive(d.Name):
 			list = append(list, d.bootDevice(i, b.Disks[d.Name]))
 		case d.Name == cd.Name && !d.implicit:
-			cd.Index, cd.Order = i, d.BootOrder
+			cd.Index = i
+			cd.Order = d.BootOrder
+			cd.medium = d.medium()
 		}
 	}
 	if withCD {
@@ -46,12 +50,30 @@ func ListBootDevices(h *Hardware, b *BootState, withCD bool) BootDevices {
 	for i, n := range h.NICs {
 		d := &BootDevice{Kind: redfish.BootPxe, Name: n.Name, Index: i, Order: n.BootOrder}
 		d.UserOrder = b.NICs[n.Name].userOrder(n.BootOrder)
+		if !n.Unbootable {
+			d.medium = bootorder.AnyContent
+		}
 		list = append(list, d)
 	}
 	if len(b.Disks)+len(b.NICs) > 0 {
 		list.resolveDuplicates()
 	}
 	return list
+}
+
+// WithImageIn notes that the named drive holds the image of the virtual CD, or will. An empty name is no image. It returns l.
+func (l BootDevices) WithImageIn(drive string) BootDevices {
+	for _, d := range l {
+		if d.Kind != redfish.BootCd || drive == "" {
+			continue
+		}
+		if d.Name == drive {
+			d.medium = bootorder.AnyContent
+		} else {
+			d.besideImage = true
+		}
+	}
+	return l
 }
 
 // resolveDuplicates renumbers the user's boot orders permanently if a saved one has since been given to another device.
@@ -72,7 +94,7 @@ func (d *Disk) bootDevice(index int, r OrderChange) *BootDevice {
 	}
 	b.Implicit = d.implicit || r.Added && r.Applied == d.BootOrder && d.bare // otherwise the user has edited the entry
 	b.MemoryDump = d.VolumeKind == volumeMemoryDump
-	b.bootable = !d.CDROM && d.VolumeKind != "" && d.VolumeKind != volumeCloudInit && !b.MemoryDump
+	b.medium = d.medium()
 	return b
 }
 
@@ -95,7 +117,7 @@ func (l BootDevices) UserSequence() BootDevices {
 		return ordered
 	}
 	for _, d := range l {
-		if d.bootable {
+		if d.isBootableDisk() {
 			return BootDevices{d}
 		}
 	}
@@ -146,15 +168,15 @@ func (l BootDevices) SelectedBy(b *BootState) BootDevices {
 }
 
 // ForTarget returns the devices of an override target: the virtual CD, then the devices of that kind that have a
-// user-defined boot order, or all of them if none has.
+// user-defined boot order, or all of them if none has. An image is the target alone, because the VM's own CD may hold an
+// installer that would run if the firmware passed over the image.
 func (l BootDevices) ForTarget(target redfish.BootSource) BootDevices {
-	devices := l.UserSequence().Filter(func(d *BootDevice) bool { return d.Kind == target && d.UserOrder > 0 })
-	if len(devices) == 0 {
-		devices = l.Filter(func(d *BootDevice) bool {
-			return d.Kind == target && !d.VirtualCD && (d.bootable || target != redfish.BootHdd)
-		})
+	candidates := l.Filter(func(d *BootDevice) bool { return d.Kind == target && !d.besideImage })
+	own := candidates.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 }).UserSequence()
+	if len(own) == 0 {
+		own = candidates.Filter(func(d *BootDevice) bool { return !d.VirtualCD && (d.CanBoot() || target != redfish.BootHdd) })
 	}
-	return append(l.Filter(func(d *BootDevice) bool { return d.Kind == target && d.VirtualCD }), devices...)
+	return append(candidates.Filter(func(d *BootDevice) bool { return d.VirtualCD }), own...)
 }
 
 // sequence returns the desired boot sequence.
@@ -220,13 +242,4 @@ func (l BootDevices) IncreasingOrders() []int64 {
 		list[i] = last
 	}
 	return list
-}
-
-// BootSequence returns the devices in the order in which the firmware tries them.
-func (h *Hardware) BootSequence() []redfish.BootDevice {
-	list := ListBootDevices(h, &noOverride, len(h.Drives) > 0)
-	for _, d := range list {
-		d.UserOrder = d.Order
-	}
-	return list.UserSequence().Options()
 }

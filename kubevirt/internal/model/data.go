@@ -8,20 +8,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Claim is what the cache knows about the origin of a PVC. The zero value is one that does not exist.
-type Claim struct {
-	Created time.Time
-	// Restored is true if something has filled the PVC with existing data.
-	Restored bool
-}
-
-// Precedes reports whether the VM was created around the claim, which then may hold anything.
-func (c Claim) Precedes(vm *VM) bool {
-	return !c.Created.IsZero() && c.Created.Unix() < vm.Created.Unix()
-}
-
 // Claims looks up a PVC. It is nil if the service may not read them.
-type Claims func(Key) Claim
+type Claims func(Key) record.ClaimOrigin
 
 // MayHoldData reports whether an installer might overwrite something. It is false only with evidence: the controller's
 // for a VM that it manages, and else that of the VM and its PVCs.
@@ -29,13 +17,21 @@ func (m *Machine) MayHoldData(claims Claims, now time.Time) bool {
 	if m.IsManagedMember() {
 		return m.UnusedDisks(now) == nil
 	}
-	if claims == nil || m.IsRestoring() || m.HasStarted() && !m.HasBootedNothing() {
+	if claims == nil {
 		return true
 	}
+	vm := record.PlainVM{UID: m.VM.UID, HasStarted: m.HasStarted(), HasBootedNothing: m.HasBootedNothing(), IsRestoring: m.IsRestoring()}
 	template := &m.VM.Template
-	return slices.ContainsFunc(template.Disks, func(d Disk) bool {
-		return template.IsPersistentDisk(&d) && !m.wasCreatedBlank(&d, claims(m.Sibling(d.PVC)))
-	})
+	for i := range template.Disks {
+		if d := &template.Disks[i]; template.IsPersistentDisk(d) {
+			vm.Disks = append(vm.Disks, m.originOf(d, claims))
+		}
+	}
+	return vm.MayHoldData()
+}
+
+func (m *Machine) originOf(d *Disk, claims Claims) record.Disk {
+	return record.Disk{HasBlankTemplate: d.content == contentBlank, Claim: claims(m.Sibling(d.PVC))}
 }
 
 // IsManagedMember reports whether the controller has created or reported on the VM, or on the one that it was copied from.
@@ -43,19 +39,13 @@ func (m *Machine) IsManagedMember() bool {
 	return m.VM.Labels[markers.ManagedBy] == markers.Product || m.VM.OptionalFields().Member != nil
 }
 
-func (m *Machine) wasCreatedBlank(d *Disk, claim Claim) bool {
-	if claim.Created.IsZero() {
-		return d.content == contentBlank // KubeVirt is about to create it
-	}
-	return d.content != contentImage && !claim.Restored && !claim.Precedes(m.VM)
-}
-
-// HasBootedNothing reports whether the VM's only start since its disks were blank has ended in the firmware. A later VMI
-// changes the observed generation, because the end of the override has changed the template.
+// HasBootedNothing reports whether the VM's only start since its disks were blank has ended in the firmware.
 func (m *Machine) HasBootedNothing() bool {
-	installation := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
-	isLastVMI := installation.BlankAt == m.VM.ObservedGeneration && (m.VMI == nil || installation.Describes(m.VMI.UID))
-	return installation.BlankAt > 0 && installation.BelongsTo(m.VM.UID) && isLastVMI
+	var vmi string
+	if m.VMI != nil {
+		vmi = m.VMI.UID
+	}
+	return record.ParseInstallation(m.VM.Annotations.InstallerBoot).HasBootedNothing(m.VM.UID, vmi, m.VM.ObservedGeneration)
 }
 
 // IsEphemeral reports whether what the guest writes to the disk is lost with the VMI.

@@ -155,7 +155,9 @@ func (w *WirePVC) Convert() (*PVC, error) {
 	r.Block = w.Spec.VolumeMode == "Block"
 	r.Class = intern(w.Spec.Class)
 	r.Node = intern(w.Metadata.VolumeAnnotations["volume.kubernetes.io/selected-node"])
-	r.Restored = record.IsRestoredClaim(w.Spec.DataSource.Kind, w.Metadata.Labels, w.Metadata.VolumeAnnotations)
+	r.Origin = record.Claim{
+		Labels: w.Metadata.Labels, Annotations: w.Metadata.VolumeAnnotations, SourceKind: w.Spec.DataSource.Kind, VolumeName: w.Spec.VolumeName,
+	}.Origin()
 	if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM
 		volume.BuiltIn, volume.Bytes, volume.Block = true, size, r.Block
 		r.MediaVolume = volume

@@ -1,6 +1,11 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+)
 
 const (
 	ArchitectureAMD64 = "amd64"
@@ -36,7 +41,7 @@ func (w *wireSpec) hardware() Hardware {
 	for _, n := range d.Devices.Interfaces {
 		h.NICs = append(h.NICs, NIC{
 			Name: intern(n.Name), MAC: n.MAC, BootOrder: n.BootOrder,
-			Unbootable: n.State == "down" || n.State == "absent" || n.Passt != nil,
+			Unbootable: bootorder.NetworkMedium(n.State, n.Passt != nil) == bootorder.NoSystem,
 		})
 	}
 	return h
@@ -232,12 +237,22 @@ func (h *Hardware) applyDataVolumeTemplates(templates []wireDataVolumeTemplate) 
 				continue
 			}
 			h.Disks[j].Bytes, h.Disks[j].content = size, contentImage
-			if t.Spec.Source != nil && t.Spec.Source.Blank != nil {
+			if t.isBlank() {
 				h.Disks[j].content = contentBlank
 			}
 		}
 	}
 }
+
+func (t *wireDataVolumeTemplate) isBlank() bool {
+	return record.VolumeTemplate{
+		Annotations:    t.Metadata.Annotations,
+		HasBlankSource: t.Spec.Source != nil && t.Spec.Source.Blank != nil,
+		SelectsVolume:  t.Spec.PVC.selectsVolume() || t.Spec.Storage.selectsVolume(),
+	}.IsBlank()
+}
+
+func (s *wirePVCSpec) selectsVolume() bool { return s.VolumeName != "" || s.Selector != nil }
 
 // Hardware returns the hardware of the VM's template.
 func (w *WireVM) Hardware() *Hardware {

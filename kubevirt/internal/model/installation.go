@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
@@ -62,6 +63,11 @@ func (m *Machine) installerEnd(uid string) record.InstallerEnd {
 // IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
 func (m *Machine) IsInstallerVMI() bool {
 	return m.HasVM() && m.IsActive() && m.InstallerBoot().Describes(m.VMI.UID)
+}
+
+// Guest returns what the active VMI has booted.
+func (m *Machine) Guest() bootorder.Guest {
+	return m.VMI.Hardware.firmwareSequence().Guest(m.VMI.UID, m.InstallerBoot())
 }
 
 // MayRunInstaller reports whether the active VMI may still be running the installer of its one-time boot.

@@ -3,6 +3,7 @@ package model
 import (
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -14,7 +15,7 @@ var MediaDevices = []redfish.MediaID{redfish.MediaCd, redfish.MediaUSB}
 // the drive of a running VMI.
 var DiskNames = map[redfish.MediaID]string{
 	redfish.MediaCd:  markers.CdDisk,
-	redfish.MediaUSB: "kubevirt-redfish-usb",
+	redfish.MediaUSB: record.USBDisk,
 }
 
 // DesiredDrive is a virtual media drive that a template should have.
@@ -80,6 +81,22 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 		}
 	}
 	return list
+}
+
+// ImageDrive names the drive that holds the image of the virtual CD in a template with these drives, or is about to get
+// it. It returns "" if there is no image.
+func (m *Machine) ImageDrive(drives []DesiredDrive) string {
+	isLegacy := slices.ContainsFunc(drives, func(d DesiredDrive) bool { return d.Legacy })
+	isAttached := slices.ContainsFunc(drives, func(d DesiredDrive) bool { return d.Device == redfish.MediaCd && d.Volume != "" })
+	isAwaited := m.Medium(redfish.MediaCd).Is(MediaImporting) || m.IsWithheldFrom(redfish.MediaCd)
+	switch {
+	case isLegacy:
+		return markers.LegacyDisk
+	case isAttached, isAwaited:
+		return DiskNames[redfish.MediaCd]
+	default:
+		return ""
+	}
 }
 
 // DesiredVolume returns the volume that the device's drive should have in the template, or "".

@@ -3,6 +3,7 @@ package model
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -69,9 +70,8 @@ func (m *Machine) phaseWithoutVMI() record.MemberPhase {
 
 // unreportedPhase is the phase of a running guest that the controller has not judged.
 func (m *Machine) unreportedPhase() record.MemberPhase {
-	boot := m.InstallerBoot()
 	switch {
-	case boot.Describes(m.VMI.UID) && !boot.Disk && m.VMI.Hardware.BootsInstallerFirst():
+	case m.IsInstallerVMI() && m.Guest() == bootorder.GuestInstaller: // the boot order alone must not end reset protection
 		return record.MemberInstalling
 	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
 		return record.MemberUnknown

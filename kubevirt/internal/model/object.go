@@ -126,7 +126,7 @@ type PVC struct {
 	Bound         bool
 	ReadWriteMany bool
 	Block         bool
-	Restored      bool // see [Claim]
+	Origin        record.ClaimOrigin
 	// StateOf names the VM whose persistent EFI variables and TPM state it holds, if any.
 	StateOf string
 	// Class is its storage class, and Node the node for which it was provisioned, if any.

@@ -118,7 +118,8 @@ type wireRef struct {
 
 type wireDataVolumeTemplate struct {
 	Metadata struct {
-		Name string `json:"name"`
+		Name        string            `json:"name"`
+		Annotations map[string]string `json:"annotations"`
 	} `json:"metadata"`
 	Spec struct {
 		PVC     wirePVCSpec `json:"pvc"`
@@ -130,7 +131,9 @@ type wireDataVolumeTemplate struct {
 }
 
 type wirePVCSpec struct {
-	Resources struct {
+	VolumeName string    `json:"volumeName"`
+	Selector   *struct{} `json:"selector"`
+	Resources  struct {
 		Requests wireStorage `json:"requests"`
 	} `json:"resources"`
 }

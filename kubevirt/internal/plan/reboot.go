@@ -24,7 +24,7 @@ func BootHistory(m *model.Machine) bootlog.History {
 // its patch or after it, so that one replica does, and only if the boot has just begun.
 func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
 	known := m.InstallerBoot()
-	if !m.ShouldFollowLog() || !m.WatchesReboots() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
+	if !m.ShouldFollowLog() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
 		return Patch{}, false
 	}
 	next := known
@@ -34,8 +34,8 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	switch {
 	case repeats:
 		next.Repeated = boot.At
-	case hasTriedInstaller && known.LastBoot().IsZero() && m.VMI.Hardware.BootsInstallerFirst():
-		next.Booted = boot.At // with the disk first, no reboot is ever judged by it
+	case hasTriedInstaller && known.LastBoot().IsZero():
+		next.Booted = boot.At
 	}
 	if next == known {
 		return Patch{}, false

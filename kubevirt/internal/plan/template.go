@@ -39,7 +39,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	p.drives = slices.DeleteFunc(slices.Clone(drives), func(d model.DesiredDrive) bool {
 		return d.Legacy || d.Volume == "" && (d.Device != redfish.MediaCd || !caps.EmptyTray)
 	})
-	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil)
+	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil).WithImageIn(m.ImageDrive(drives))
 	if medium := m.Medium(redfish.MediaCd); p.h.HasLegacyCD(medium) && !slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Legacy }) {
 		p.obsoleteCD = p.h.LegacyCD
 		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.LegacyDisk })

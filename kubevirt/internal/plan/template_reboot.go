@@ -33,9 +33,7 @@ func (p *templatePlanner) planSerialOutput() {
 	if !p.h.BIOSSerial { // the bootloader may have been replaced
 		p.boot.Serial = ""
 	}
-	usersTerminate := p.h.RebootPolicy == model.RebootPolicyTerminate && !p.m.OwnsTerminate()
-	terminates := usersTerminate || p.m.WantsTerminate(&p.boot, p.caps)
-	needed := !terminates && p.boot.NeedsBootLog() && p.m.CanLogBoots(p.caps)
+	needed := p.boot.NeedsBootLog() && p.m.CanLogBoots(p.caps)
 	// An expansion may stem from a VMI that had useSerial, so only the template tells whether the next one gets it.
 	silent := !p.m.FirmwareSource().EFI && !p.h.BIOSSerial
 	switch {

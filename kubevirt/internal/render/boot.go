@@ -46,15 +46,13 @@ func httpBootWarning(m *model.Machine) string {
 func targetWarning(m *model.Machine) string {
 	b := m.Override()
 	targets := m.BootDevices().SelectedBy(b)
-	canBoot := func(d *model.BootDevice) bool {
-		return d.Kind != redfish.BootPxe || !m.VM.Template.NICs[d.Index].Unbootable
-	}
+	targetsNetwork := len(targets) > 0 && targets[0].Kind == redfish.BootPxe
 	switch {
 	case b.IsArmed() && !b.TargetsDisk() && m.VM.OptionalFields().BootsKernel:
 		return "The boot override has no effect, because the VM boots the kernel of firmware.kernelBoot."
 	case len(targets) > 0 && !b.IsAppliedTo(&m.VM.Template):
 		return "The boot override is not in the VM's spec, as after a restore or a GitOps sync. It applies from the next start through Redfish."
-	case len(targets) > 0 && !slices.ContainsFunc(targets, canBoot):
+	case targetsNetwork && !slices.ContainsFunc(targets, (*model.BootDevice).CanBoot):
 		return "The VM cannot boot from interface " + targets[0].Name + ": its state is down or absent, or it has passtBinding."
 	default:
 		return ""

@@ -40,6 +40,5 @@ func losesBootEntries(h *model.Hardware) bool { return h.EFI && !h.Present.Persi
 
 // mayRunInstaller includes a virtual CD behind the disk, which the firmware reaches while the disk is blank.
 func mayRunInstaller(vmi *model.VMI) bool {
-	order := vmi.Hardware.BootSequence()
-	return len(order) > 0 && order[0].Source != redfish.BootHdd || vmi.GuestPVC(redfish.MediaCd) != ""
+	return vmi.Hardware.TriesInstallerFirst() || vmi.GuestPVC(redfish.MediaCd) != ""
 }

@@ -51,7 +51,8 @@ func changingMACAddresses(h *model.Hardware) (list []risk.Risk) {
 
 // otherBootDevice warns unless the VM boots the disk of the installation under the boot state that follows the installer.
 func otherBootDevice(m *model.Machine, after *model.BootState) []risk.Risk {
-	next, disk := m.NextBootDevice(after), m.InstallationDisk()
+	next := m.NextBootWithImage(after).Devices[0]
+	disk := m.InstallationDisk()
 	message := "After the installer, the VM boots from " + describeDevice(next)
 	var resolution string
 	switch {
@@ -68,6 +69,13 @@ func otherBootDevice(m *model.Machine, after *model.BootState) []risk.Risk {
 		resolution = "Give that disk the lowest bootOrder in the VirtualMachine."
 	}
 	return []risk.Risk{risk.New(risk.BootsOtherDevice, message, resolution)}
+}
+
+func describeDevices(devices model.BootDevices) (list []string) {
+	for _, d := range devices {
+		list = append(list, describeDevice(d))
+	}
+	return list
 }
 
 func describeDevice(d *model.BootDevice) string {

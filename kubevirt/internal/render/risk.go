@@ -12,9 +12,11 @@ import (
 // riskReport is the one home of the rules by which the commands and the web UI warn and ask for consent.
 func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Report {
 	return risk.Report{
-		Risks:        append([]risk.Risk{}, slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in))...),
-		NextFirmware: m.NextFirmware(), BootsAfterImage: describeDevice(m.NextBootDevice(m.Override().WithoutOverride())),
-		ImageBoot: imageBoot(m, in.Capabilities),
+		Risks:           append([]risk.Risk{}, slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in))...),
+		NextFirmware:    m.NextFirmware(),
+		NextBoot:        describeDevices(m.NextBoot().Devices),
+		BootsAfterImage: describeDevice(m.NextBootWithImage(m.Override().WithoutOverride()).Devices[0]),
+		ImageBoot:       imageBoot(m, in.Capabilities),
 	}
 }
 
@@ -23,12 +25,38 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 		list = append(list, diskDeleted(claim))
 	}
 	if in.isOutOfDate() || m.MayHoldData(in.Claims, in.Now) {
-		list = append(list, risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite.", ""))
+		list = append(list, overwrittenByImage(m))
+		list = append(list, overwrittenAtStart(m)...)
 	}
 	if disks := ephemeralGuestDisks(m); disks != "" {
 		list = append(list, risk.New(risk.WritesDiscarded, "What the guest has written to "+disks+" is lost when the VM stops or restarts.", ""))
 	}
 	return list
+}
+
+// overwrittenByImage is the risk of BootImage, and of the requests that set up such a boot by hand.
+func overwrittenByImage(m *model.Machine) risk.Risk {
+	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite.", "")
+	if armed := m.NextBootWithImage(m.Override()).ArmedInstaller; armed != nil && armed.VirtualCD {
+		r.Actions = []risk.Action{risk.BootImage, risk.Insert}
+	}
+	for _, target := range m.InstallerTargets() {
+		r.OverrideTargets = append(r.OverrideTargets, string(target))
+	}
+	return r
+}
+
+// overwrittenAtStart is the same risk once such a boot has been set up, perhaps long ago and by somebody else.
+func overwrittenAtStart(m *model.Machine) []risk.Risk {
+	armed := m.NextBoot().ArmedInstaller
+	if armed == nil {
+		return nil
+	}
+	r := risk.ArmedInstaller(describeDevice(armed))
+	if m.HasRunningGuest() {
+		r.Actions = []risk.Action{risk.Restart} // a power-on changes nothing
+	}
+	return []risk.Risk{r}
 }
 
 func diskDeleted(claim string) risk.Risk {

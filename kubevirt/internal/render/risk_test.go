@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -96,36 +95,18 @@ func TestEveryBootOrderSaysWhatFollowsTheImage(t *testing.T) {
 	}
 }
 
-func TestDisksAreBlankOnlyWithEvidence(t *testing.T) {
-	claim := func(age time.Duration, restored bool) func(*Input) {
-		return func(in *Input) {
-			in.Claims = func(model.Key) model.Claim { return model.Claim{Created: modeltest.Noon.Add(-age), Restored: restored} }
-		}
-	}
-	fresh := claim(time.Minute, false)
-	started := func(m *model.Machine) { *m = *m.AsStarted(); m.VM.ObservedGeneration = 3 }
-	passedOver := withInstallation(`"vmi":"vmi-0","image":"PassedOver","blankAt":3`)
-	for name, tc := range map[string]struct {
-		input   func(*Input)
-		changes []func(*model.Machine)
-		isBlank bool
-	}{
-		"new":                          {fresh, nil, true},
-		"claim older than the VM":      {claim(2*time.Hour, false), nil, false},
-		"restored claim":               {claim(time.Minute, true), nil, false},
-		"missing claim":                {func(in *Input) { in.Claims = func(model.Key) model.Claim { return model.Claim{} } }, nil, false},
-		"no permission to read claims": {func(*Input) {}, nil, false},
-		"outage":                       {func(in *Input) { fresh(in); in.UnreachableSince = modeltest.Noon }, nil, false},
-		"started":                      {fresh, []func(*model.Machine){started}, false},
-		"nothing has booted":           {fresh, []func(*model.Machine){started, passedOver}, true},
-		"a VMI has followed unseen":    {fresh, []func(*model.Machine){started, passedOver, func(m *model.Machine) { m.VM.ObservedGeneration++ }}, false},
-		"another VMI runs":             {fresh, []func(*model.Machine){started, passedOver, modeltest.States["running"]}, false},
-		"copy of such a VM":            {fresh, []func(*model.Machine){started, passedOver, memberChanges["copied"]}, false},
-	} {
-		m := modeltest.Machine(model.Halted, "never", tc.changes...)
-		m.VM.Template.Disks = []model.Disk{{Name: "root", VolumeKind: "dataVolume", PVC: "root"}}
-		require.Equal(t, tc.isBlank, riskOf(renderSystem(m, nil, tc.input), risk.DataOverwritten).ID == "", name)
-	}
+func TestDisksAreBlankOnlyWithCurrentEvidence(t *testing.T) {
+	readable := func(in *Input) { in.Claims = func(model.Key) record.ClaimOrigin { return record.ClaimOrigin{} } }
+	outage := func(in *Input) { in.UnreachableSince = modeltest.Noon }
+	vm := newPlainVM()
+	bootedNothing("vm-1", 3)(vm)
+	m := asServerSees(t, vm.VirtualMachine, nil)
+	require.False(t, overwritesData(renderSystem(m, nil, readable), risk.BootImage))
+	require.True(t, overwritesData(renderSystem(m, nil), risk.BootImage), "no permission to read claims")
+	require.True(t, overwritesData(renderSystem(m, nil, readable, outage), risk.BootImage), "outage")
+
+	m.VMI = modeltest.VMI(model.PhaseRunning)
+	require.True(t, overwritesData(renderSystem(m, nil, readable), risk.BootImage), "another VMI runs")
 }
 
 func TestMembersDiskFaultsAreCriticalWhileItsVMILasts(t *testing.T) {

@@ -2,8 +2,8 @@ package store
 
 import (
 	"slices"
-	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -22,12 +22,12 @@ func (s *Store) IsPVCBound(k model.Key) bool {
 
 // PVCState is what is cached of every PVC.
 type PVCState struct {
-	Bytes                 int64
-	bound                 bool
-	ReadWriteMany, Block  bool
-	restored, terminating bool
-	created               uint32 // in seconds since 1970, which fits beside the flags
-	stateOf, Class, node  string
+	Bytes                int64
+	bound                bool
+	ReadWriteMany, Block bool
+	terminating          bool
+	origin               record.ClaimOrigin
+	stateOf, Class, node string
 }
 
 // SetPVC stores a PVC, or deletes it for nil.
@@ -37,10 +37,9 @@ func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
 	var state PVCState
 	var volume *model.Volume
 	if pvc != nil {
-		created := uint32(max(pvc.Created.Unix(), 0)) //nolint:gosec // fits until 2106
 		state = PVCState{
-			Bytes: pvc.Bytes, bound: pvc.Bound, ReadWriteMany: pvc.ReadWriteMany, restored: pvc.Restored, terminating: !pvc.Deleted.IsZero(),
-			created: created, stateOf: pvc.StateOf, Block: pvc.Block, Class: pvc.Class, node: pvc.Node,
+			Bytes: pvc.Bytes, bound: pvc.Bound, ReadWriteMany: pvc.ReadWriteMany, terminating: !pvc.Deleted.IsZero(),
+			origin: pvc.Origin, stateOf: pvc.StateOf, Block: pvc.Block, Class: pvc.Class, node: pvc.Node,
 		}
 		volume = pvc.MediaVolume
 	}
@@ -54,7 +53,7 @@ func (s *Store) SetPVC(k model.Key, pvc *model.PVC) {
 	if old == state {
 		return
 	}
-	if state.Bytes != old.Bytes || state.claim() != old.claim() {
+	if state.Bytes != old.Bytes || state.origin != old.origin {
 		s.epoch++
 	}
 	if s.pvcs[k] = state; state == (PVCState{}) {
@@ -78,17 +77,10 @@ func (s *Store) updateGuestsOf(pvc model.Key) {
 func (s *Store) isTerminating(pvc model.Key) bool { return s.pvcs[pvc].terminating }
 
 // Claim implements [model.Claims].
-func (s *Store) Claim(k model.Key) model.Claim {
+func (s *Store) Claim(k model.Key) record.ClaimOrigin {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	return s.pvcs[k].claim()
-}
-
-func (p PVCState) claim() model.Claim {
-	if p.created == 0 {
-		return model.Claim{}
-	}
-	return model.Claim{Created: time.Unix(int64(p.created), 0), Restored: p.restored}
+	return s.pvcs[k].origin
 }
 
 func (s *Store) PVCKeys(namespace string) []model.Key {
@@ -132,13 +124,11 @@ func (s *Store) NodeOf(k model.Key) string {
 	return ""
 }
 
-// WithDiskHistory returns the machine as one that has been started if a disk of its dataVolumeTemplates is older than
-// the VM. The VM was then recreated around that disk, and its template no longer says what the disk holds.
+// WithDiskHistory returns the machine as one that has been started if its dataVolumeTemplates do not say what its disks
+// hold, as when it was recreated around them.
 func (s *Store) WithDiskHistory(m *model.Machine) *model.Machine {
-	for _, name := range m.BlankTemplatePVCs() {
-		if s.Claim(m.Sibling(name)).Precedes(m.VM) {
-			return m.AsStarted()
-		}
+	if m.HasReusedVolume(s.Claim) {
+		return m.AsStarted()
 	}
 	return m
 }
