@@ -21,6 +21,7 @@ const { definitions } = JSON.parse(
 );
 
 const actions = {
+  start: { command: ['power', 'on'], opens: 'Power on', confirms: 'Power on' },
   stop: { command: ['power', 'off', '--force'], opens: 'Force off', confirms: 'Force off' },
   restart: { command: ['power', 'restart', '--force'], opens: 'Force restart', confirms: 'Force restart' },
   eject: { command: ['eject'], opens: 'Eject Virtual CD', confirms: 'Eject' },
@@ -109,13 +110,30 @@ const table = {
   },
 };
 
+/** @param {string} name @param {string} Image */
+async function armInstaller(name, Image) {
+  const Boot = { BootSourceOverrideEnabled: 'Once', BootSourceOverrideTarget: 'Cd' };
+  await server.redfish('POST', `${uri(name)}/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia`, { Image });
+  await server.redfish('PATCH', uri(name), { Boot });
+}
+
+const armed = { flag: '--reinstall', prepare: armInstaller };
+/** @type {[string, Row][]} */
+const rows = [
+  ...Object.entries(table),
+  ['DataOverwritten', { ...armed, action: 'start', vms: one({}, withClaim) }],
+  ['DataOverwritten', { ...armed, action: 'restart', vms: one({ running: true }, withClaim) }],
+];
+
 const clients = { command: throughCommand, page: throughPage };
-/** @param {string} id @param {string} client */
-const nameOf = (id, client) => `${id.toLowerCase()}-${client}`;
-const fleet = Object.entries(table).flatMap(([id, row]) =>
-  Object.keys(clients).flatMap((client) => row.vms(nameOf(id, client))),
-);
-fleet.push(...['warned-command', 'warned-page', 'released'].flatMap(one({})));
+/** @param {string} id @param {Row} row @param {string} client */
+const nameOf = (id, row, client) => `${id.toLowerCase()}-${row.action}-${client}`;
+const fleet = rows.flatMap(([id, row]) => Object.keys(clients).flatMap((client) => row.vms(nameOf(id, row, client))));
+const staysOffAfterReboot = one({}, (vm, spec) => {
+  vm.spec.runStrategy = 'Manual';
+  spec.domain.rebootPolicy = 'Terminate';
+});
+fleet.push(...staysOffAfterReboot('warned-command'), ...['warned-page', 'released'].flatMap(one({})));
 const server = await startServer({ fleet });
 
 /** @param {string} name */
@@ -185,13 +203,13 @@ describe('risks', { concurrency: 4 }, () => {
   test('both clients show the warnings that a change has caused', async (t) => {
     const HttpBootUri = `${(await serveImages(t)).url}/agent.iso`;
     const target = { BootSourceOverrideMode: 'UEFI', BootSourceOverrideTarget: 'UefiHttp' };
-    for (const name of ['warned-command', 'warned-page']) {
-      await server.redfish('PATCH', uri(name), { Boot: { ...target, BootSourceOverrideEnabled: 'Once', HttpBootUri } });
-      // The end of the import adds a warning, which must not coincide with the ejection.
-      await eventually(async () => assert.match(JSON.stringify((await read(name)).Status), /discards an installation/));
-    }
-    const { output } = await server.command(['eject', 'vm/warned-command-0']);
-    assert.match(output, /ejected\n.*: warning: The image of HttpBootUri was ejected[^\n]*\nkubevirt-redfish/);
+    const name = 'warned-page';
+    await server.redfish('PATCH', uri(name), { Boot: { ...target, BootSourceOverrideEnabled: 'Once', HttpBootUri } });
+    // The end of the import adds a warning, which must not coincide with the ejection.
+    await eventually(async () => assert.match(JSON.stringify((await read(name)).Status), /discards an installation/));
+
+    const { output } = await server.command(['power', 'on', 'vm/warned-command-0']);
+    assert.match(output, /: On\n.*: warning: A reboot from inside the guest will leave the VM off/);
 
     const page = await openPage(t, server, { user: 'operator', route: '#/?q=warned-page' });
     await page.getByRole('checkbox', { name: 'Select cp1.warned-page-0' }).check();
@@ -210,16 +228,17 @@ describe('risks', { concurrency: 4 }, () => {
     await page.getByLabel('Go ahead anyway').and(page.locator(':invalid')).waitFor();
   });
 
-  for (const [id, row] of Object.entries(table)) {
+  for (const [id, row] of rows) {
     for (const [client, perform] of Object.entries(clients)) {
-      test(`${id} is shown by the ${client}${row.flag ? ', which waits for consent' : ''}`, async (t) => {
-        const name = nameOf(id, client);
+      test(`${id} of ${row.action} is shown by the ${client}${row.flag ? ', which waits for consent' : ''}`, async (t) => {
+        const name = nameOf(id, row, client);
         const image = `${(await serveImages(t)).url}/agent.iso`;
         await row.prepare?.(name, image);
         const { risk, others } = await eventually(async () => {
           /** @type {Risk[]} */
           const risks = (await read(name)).Oem.KubeVirt.Risks;
-          const found = risks.find(({ Id, MinSystems }) => Id === id && !MinSystems);
+          const ofAction = risks.filter(({ Actions }) => Actions.some((a) => a.toLowerCase().startsWith(row.action)));
+          const found = ofAction.find(({ Id, MinSystems }) => Id === id && !MinSystems);
           assert.ok(found, JSON.stringify(risks));
           return { risk: found, others: risks.filter(({ Id, Consent }) => Consent && Id !== id) };
         });

@@ -25,7 +25,7 @@ func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.acc
 // resource holds the fields read from a system, CD drive, task or response.
 type resource struct {
 	PowerState redfish.PowerState
-	Boot       struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
+	Boot       bootOverride
 	Status     struct{ Conditions messages }
 	Oem        struct {
 		KubeVirt struct {

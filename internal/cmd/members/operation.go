@@ -41,8 +41,7 @@ type operation interface {
 // change is what a command does to its VMs.
 type change struct {
 	// verb completes "failed to".
-	verb string
-	// action is empty if it has no risks.
+	verb     string
 	action   risk.Action
 	accepted consent
 	// confirm, if set, takes the place of accepted.

@@ -27,6 +27,7 @@ func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.R
 }
 
 var resetActions = map[redfish.ResetType]risk.Action{
+	redfish.ResetOn:               risk.Start,
 	redfish.ResetGracefulShutdown: risk.Stop, redfish.ResetForceOff: risk.Stop,
 	redfish.ResetGracefulRestart: risk.Restart, redfish.ResetForceRestart: risk.Restart,
 }
@@ -37,6 +38,11 @@ type resetOperation struct {
 }
 
 func (*resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	for i := range risks {
+		if risks[i].ID == risk.DataOverwritten {
+			risks[i].Resolution = "To boot the disk, first run `" + cmdutil.Program + " eject --clear-override` for this VM."
+		}
+	}
 	return risks, nil
 }
 
@@ -92,6 +98,8 @@ type MemberPower struct {
 	// Image is the inserted ISO.
 	Image      string `json:"image,omitempty"`
 	BMCAddress string `json:"bmcAddress"`
+	// NextBoot names the devices that the next start can boot, in order. Earlier servers do not say.
+	NextBoot []string `json:"nextBoot,omitempty"`
 }
 
 // readPower fails unless all VMs' BMCs answer.
@@ -103,7 +111,9 @@ func (vms targets) readPower(ctx context.Context) (report PowerReport, err error
 		if err != nil {
 			return PowerReport{}, fmt.Errorf("VM %s: %w", m.Name, err)
 		}
-		report.Members = append(report.Members, MemberPower{Name: m.Name, PowerState: system.power(), Image: image, BMCAddress: m.access.Published})
+		report.Members = append(report.Members, MemberPower{
+			Name: m.Name, PowerState: system.power(), Image: image, BMCAddress: m.access.Published, NextBoot: system.Oem.KubeVirt.NextBoot,
+		})
 	}
 	return report, nil
 }
@@ -118,11 +128,11 @@ func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string)
 		return cmdutil.VMType.WriteNames(w, names...)
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
+	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS", NextBoot: []string{"NEXT BOOT"}}
 	for _, m := range append([]MemberPower{header}, r.Members...) {
 		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
 		if format == cmdutil.Wide {
-			cells = append(cells, text.Printable(m.BMCAddress))
+			cells = append(cells, text.Printable(m.BMCAddress), cmp.Or(text.Printable(strings.Join(m.NextBoot, ", ")), "-"))
 		}
 		_, _ = fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}

@@ -32,7 +32,11 @@ func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk
 	}
 	// While the controller is down, only the server knows that a first installation has finished.
 	hasFinished := t.Data == v1alpha1.DataFirstInstallation && oem.Member.MayHoldData
-	add(t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied, risk.DataOverwritten, "The disks may contain data.", "")
+	mayHoldData := t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied
+	add(mayHoldData, risk.DataOverwritten, "The disks may contain data.", "")
+	if mayHoldData && system.Boot.isArmed() && system.Boot.Target != redfish.BootHdd {
+		risks = append(risks, risk.ArmedInstaller("the target "+string(system.Boot.Target)))
+	}
 	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off.", "")
 	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the image.", "")
 	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")
@@ -48,7 +52,7 @@ func (t *target) mayNeedImage(system resource) bool {
 	installation := member.InstallationOf(t.vm)
 	vmi := system.Oem.KubeVirt.InstanceUID
 	bootedDisk := installation.Describes(vmi) && installation.Disk
-	willBootImage := system.Boot.BootSourceOverrideEnabled != "Disabled" && system.Boot.BootSourceOverrideTarget == "Cd"
+	willBootImage := system.Boot.isArmed() && system.Boot.targetsCD()
 	switch {
 	case t.Installed, bootedDisk, system.PowerState == redfish.PowerOff:
 		return false

@@ -3,7 +3,7 @@ import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { stableId, systemUri } from './redfish.js';
-import { consentBoxes, overwriteRisks } from './risk.js';
+import { consentBoxes, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -33,8 +33,7 @@ export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, sign
 async function insert(device, machine, signal) {
   const medium = machine.snapshot?.media.find(({ Id }) => Id === device);
   if (!machine.snapshot || !medium) return;
-  const { BootSourceOverrideEnabled: enabled, BootSourceOverrideTarget: target } = machine.snapshot.system.Boot;
-  const isArmed = enabled !== 'Disabled' && target === device;
+  const risks = device === 'Cd' ? risksOf('Insert', [machine.snapshot.system]) : [];
   const image = imageFields({ autofocus: true });
   image.setDevice(medium);
   const content = [
@@ -44,13 +43,10 @@ async function insert(device, machine, signal) {
       'The VM is not restarted. If a running guest gets the image only at its next start, the device says so.',
     ),
     medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
-    isArmed &&
-      ui.notice(
-        'Warning',
-        'The boot override is set, so the next start boots this image. An installer may then overwrite the disks.',
-      ),
+    risks.length > 0 &&
+      ui.notice('Warning', 'The next start boots this image. An installer may then overwrite the disks.'),
     ...image.fields,
-    ...(isArmed ? consentBoxes(overwriteRisks(machine.snapshot.system)) : []),
+    ...consentBoxes(risks),
   ];
   if (!(await confirm({ title: `Insert into the ${medium.Name}`, action: 'Insert', signal }, content))) return;
   const body = { ...image.read(), Oem: { KubeVirt: { Replace: medium.Inserted } } }; // only what the dialog has announced

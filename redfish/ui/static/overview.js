@@ -63,6 +63,7 @@ function summaryCard({ system, media }) {
     vCPUs: cpus,
     Memory: memory && `${memory.toLocaleString()} GiB`,
     'Boot override': overrideText(system.Boot),
+    'Next boot': system.Oem.KubeVirt.NextBoot?.join(', then '),
     Media: media.flatMap((medium) => (medium.Inserted ? [medium.ImageName] : [])).join(', '),
     'Asset tag': system.AssetTag,
   };

@@ -5,7 +5,13 @@ import { stableId, systemUri } from './redfish.js';
 
 /** Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state. */
 export const resets = [
-  { type: 'On', label: 'Power on', states: ['Off', null], effect: 'The VM starts with its current boot settings.' },
+  {
+    type: 'On',
+    label: 'Power on',
+    kind: 'Start',
+    states: ['Off', null],
+    effect: 'The VM starts with its current boot settings.',
+  },
   { type: 'Resume', label: 'Resume', states: ['Paused'], effect: 'The guest continues where it was paused.' },
   { type: 'Pause', label: 'Pause', kind: 'Pause', states: ['On'], effect: 'The guest is frozen until you resume it.' },
   {

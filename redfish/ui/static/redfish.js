@@ -17,7 +17,7 @@ import { currentSession, hasStatus, request } from './api.js';
  */
 /**
  * @typedef {{Id: string, Actions: string[], Message: string, Resolution?: string, Consent?: string,
- *   MinSystems?: number}} Risk
+ *   MinSystems?: number, OverrideTargets?: string[]}} Risk
  */
 /**
  * @typedef {Summary & {
@@ -30,7 +30,8 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
  *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
- *     Risks?: Risk[], BootsAfterImage?: string, ImageBoot?: {State: string}, ScreenshotURI?: string}}
+ *     Risks?: Risk[], NextBoot?: string[], BootsAfterImage?: string,
+ *     ImageBoot?: {State: string}, ScreenshotURI?: string}}
  * }} System
  */
 /**

@@ -11,7 +11,8 @@ import * as ui from './widgets.js';
 const unknownRisks = [
   {
     Id: 'DataOverwritten',
-    Actions: ['Stop', 'Restart', 'Pause', 'Eject', 'BootImage'],
+    Actions: ['Start', 'Stop', 'Restart', 'Pause', 'Insert', 'Eject', 'BootImage'],
+    OverrideTargets: ['Cd', 'Pxe', 'UefiHttp', 'UefiBootNext'],
     Message: 'The server does not say what this puts at risk. Data may be lost, or a control plane may lose quorum.',
     Consent: 'Go ahead anyway',
   },
@@ -36,9 +37,11 @@ export function risksOf(action, systems) {
   });
 }
 
-/** The risk of setting up by hand what "Boot from ISO" does. @param {System} system */
-export function overwriteRisks(system) {
-  return risksOf('BootImage', [system]).filter(({ Id }) => Id === 'DataOverwritten');
+/** Returns the risks of a boot override for the target. @param {string} target @param {System} system @returns {Found[]} */
+export function overrideRisks(target, system) {
+  return published(system)
+    .filter(({ OverrideTargets = [] }) => OverrideTargets.includes(target))
+    .map((risk) => ({ ...risk, system: stableId(system) }));
 }
 
 /** @param {Found[]} current @param {Found[]} shown */
