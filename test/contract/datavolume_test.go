@@ -314,6 +314,11 @@ func (i imageServer) dataVolumeTemplate(s *testNS, name string) {
 	owner := s.dv(name).find("kind", "VirtualMachine", "metadata", "ownerReferences")
 	require.Equal(s, created.uid(), owner.text("uid"))
 	require.Equal(s, "true", owner.text("controller"))
+	s.eventually("the claim's origin", created.uid()+" true", func() string {
+		claim := s.get(pvcs, name)
+		isProvisioned := claim.text("metadata", "annotations", "volume.kubernetes.io/storage-provisioner") != ""
+		return fmt.Sprint(claim.text("metadata", "labels", "kubevirt.io/created-by"), " ", isProvisioned)
+	})
 	require.Equal(s, 200, s.remove(vms, name, nil).code)
 	s.waitDeleted(name, vms, vmis, dataVolumes, pvcs)
 }
