@@ -147,7 +147,7 @@ func (b *Backend) systemIDResolver(m *model.Machine) func(auth.Principal) (redfi
 // memberChanged leaves joining and leaving a control plane to hasMoved.
 func memberChanged(t store.Transition, then, now time.Time) bool {
 	plane := t.After.ControlPlane()
-	return plane != "" && plane == t.Before.ControlPlane() && *render.Member(t.Before, then) != *render.Member(t.After, now)
+	return plane != "" && plane == t.Before.ControlPlane() && *render.Member(t.Before, nil, then) != *render.Member(t.After, nil, now)
 }
 
 // hasMoved reports whether the VM has joined or left a control plane, or its VMI has migrated. The node of a new VMI

@@ -117,7 +117,9 @@ func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
 	t.Run("8442723", func(t *testing.T) { upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane") })
 	t.Run("380585e", func(t *testing.T) { upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane") })
 	t.Run("52769e8", func(t *testing.T) { upgradeUninstallAndReinstall(t, "52769e8", "Namespace", "VirtualizedControlPlane") })
-	t.Run("cec4f179", func(t *testing.T) { upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane") })
+	t.Run("cec4f179", func(t *testing.T) {
+		upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane")
+	})
 }
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.

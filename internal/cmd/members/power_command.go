@@ -31,6 +31,7 @@ type powerFlags struct {
 	targetFlags
 	action     string
 	all, force bool
+	reinstall  bool
 	output     cmdutil.Format
 }
 
@@ -41,7 +42,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It changes nothing if that would break quorum or lose a disk (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
+			"It changes nothing if that would break quorum or lose data (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
@@ -51,6 +52,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
 	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of several VMs that match --selector, or of one whole control plane, which then loses quorum")
 	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
+	cmd.Flags().BoolVar(&f.reinstall, "reinstall", false, "start even if a boot override would run an installer on disks that may contain data")
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
 		if f.action == "status" {
@@ -76,7 +78,7 @@ func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (conse
 	isWhole := f.namesWholePlane() || isWholePlane(all)
 	needsAll := f.stops() && f.vms.Labels != nil && len(all) > 1
 	if f.all || !needsAll {
-		return f.accepted.with(risk.QuorumLoss, f.all && isWhole), nil
+		return f.accepted.with(risk.QuorumLoss, f.all && isWhole).with(risk.DataOverwritten, f.reinstall), nil
 	}
 	remedy := "which also needs --accept-risk " + string(risk.QuorumLoss)
 	if isWhole {

@@ -18,7 +18,7 @@ var quorumStates = map[record.QuorumState]redfish.Quorum{
 const unknownQuorumWarning = "The state of the control plane's other members is unknown, so it may have no quorum without this one."
 
 // Member describes a VM's part in its control plane. It returns nil for a VM that is in none.
-func Member(m *model.Machine, now time.Time) *redfish.Member {
+func Member(m *model.Machine, claims model.Claims, now time.Time) *redfish.Member {
 	if m.ControlPlane() == "" {
 		return nil
 	}
@@ -26,7 +26,7 @@ func Member(m *model.Machine, now time.Time) *redfish.Member {
 	return &redfish.Member{
 		Phase: string(phase), Healthy: phase == record.MemberHealthy,
 		Members: int(m.Quorum.Members), HealthyMembers: int(m.Quorum.Healthy), Quorum: quorumStates[m.Quorum.State],
-		Maintenance: m.Maintenance(), MayHoldData: m.UnusedDisks(now) == nil, DisruptionWarning: DisruptionWarning(m, m.Quorum),
+		Maintenance: m.Maintenance(), MayHoldData: m.MayHoldData(claims, now), DisruptionWarning: DisruptionWarning(m, m.Quorum),
 	}
 }
 

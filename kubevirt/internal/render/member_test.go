@@ -83,7 +83,7 @@ func TestMemberIsHealthyOnlyIfReportAndVMIAgree(t *testing.T) {
 		"halted": "Stopping", "off": "Off", "off+deleted": "Missing", "scheduling": "Pending",
 		"unmanaged": "Healthy", "unmanaged+unready": "Unhealthy", "unmanaged+restarted+unready": "Starting",
 	} {
-		got := Member(newMember(changes), modeltest.Noon)
+		got := Member(newMember(changes), nil, modeltest.Noon)
 		require.Equal(t, want, got.Phase, changes)
 		require.Equal(t, want == "Healthy", got.Healthy, changes)
 	}
@@ -97,7 +97,7 @@ func TestMemberMayHoldDataUnlessTheReportStillApplies(t *testing.T) {
 		"blank+first+installer": false, "blank+first+aborted+restarted": false, "blank+first+diskbooted+unready": false, "blank+first+rebooted+unready": false,
 		"blank+first+diskbooted": true, "blank+first+rebooted": true, "blank+first+diskbooted+off": true, "blank+first+rebooted+restarted+unready": true,
 	} {
-		require.Equal(t, want, Member(newMember(changes), modeltest.Noon).MayHoldData, changes)
+		require.Equal(t, want, Member(newMember(changes), nil, modeltest.Noon).MayHoldData, changes)
 	}
 	m := newMember("blank+first")
 	require.NotEqual(t, m.DeadlinesPassed(modeltest.Noon), m.DeadlinesPassed(modeltest.Noon.Add(time.Second)), "the cached response must expire")
@@ -139,7 +139,7 @@ func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
 				machines = append(machines, m)
 			}
 			machines[0].Quorum = model.CountQuorum(machines)
-			got := Member(machines[0], modeltest.Noon)
+			got := Member(machines[0], nil, modeltest.Noon)
 			require.Equal(t, []any{c.members, c.healthy, c.quorum}, []any{got.Members, got.HealthyMembers, got.Quorum})
 			require.Regexp(t, c.warning, got.DisruptionWarning)
 		})

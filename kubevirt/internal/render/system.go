@@ -54,7 +54,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 	}
 	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.RebootRepeatsInstaller(*in.Capabilities)
 	s.KubeVirt.LosesBootEntries = losesBootEntries(m.FirmwareSource())
-	s.KubeVirt.Member = Member(m, in.Now)
+	s.KubeVirt.Member = Member(m, in.Claims, in.Now)
 	s.KubeVirt.Report = riskReport(m, power, in)
 	if in.isOutOfDate() {
 		markMemberUnknown(s)
