@@ -411,12 +411,24 @@ func (w *world) send(j *job, call plan.Call, ops []plan.Operation) error {
 		return w.setPaused(call.Verb == plan.Pause)
 	case plan.DeleteLauncher:
 		if w.vmi.number == j.planned.vmi.number && w.vmi.isActive() {
-			w.vmi.killed = true
+			w.deleteLauncher()
 		}
 		return nil
 	default:
 		return w.patch(ops)
 	}
+}
+
+// deleteLauncher waits, as package apply does, until RerunOnFailure would not take the end of the pod for a crash.
+func (c *cluster) deleteLauncher() {
+	mustWait := c.strategy() == model.RerunOnFailure && !c.vmi.deleted
+	if mustWait && !c.mustDeleteVMI() { // the wait times out
+		return
+	}
+	if mustWait {
+		c.reconcile()
+	}
+	c.vmi.killed = true
 }
 
 func (k *keyWriter) cache(c *cache) {

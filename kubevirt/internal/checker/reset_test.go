@@ -114,10 +114,6 @@ func wishOf(resetType redfish.ResetType, vmi vmiState) wish {
 func (w *world) sendCalls(t *testing.T, j *job) {
 	t.Helper()
 	for _, call := range j.plan.Calls {
-		// Package apply waits for the VMI's deletion, because RerunOnFailure would take the pod's end for a crash.
-		if call.Verb == plan.DeleteLauncher && w.cluster.strategy() == model.RerunOnFailure && !w.vmi.deleted {
-			w.reconcile()
-		}
 		require.NoError(t, w.write(j, noFault), "%s: %s", w.setup, call.Verb)
 	}
 	if len(j.plan.Calls) == 0 || j.plan.IsVisible == nil {
