@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	chart "github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -37,7 +38,7 @@ func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {
 	require.Regexp(t, refusal, s.run(t, "power on vm/prod-0"))
 	require.Regexp(t, refusal, s.run(t, "power restart vm/prod-0 --force"))
 	require.Zero(t, s.writes.Load())
-	require.Contains(t, s.run(t, "power status vm/prod-0 -o wide"), "the virtual CD, disk root")
+	require.Regexp(t, `nextBoot:\s+- the virtual CD\s+- disk root\n`, s.run(t, "power status vm/prod-0 -o yaml"))
 
 	require.NotContains(t, s.run(t, "power on vm/prod-0 --reinstall"), "error")
 	s.waitForCDBoot(t, 0)
@@ -46,7 +47,10 @@ func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {
 func TestEjectDisarmsAForgottenInstallerOfARunningGuest(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.NotContains(t, s.run(t, "power on vm/prod-0"), "error")
-	s.markUsed(t, 0)
+	s.report(t, 0, func(r *record.MemberReport) {
+		r.Phase = record.MemberUnhealthy
+		r.Unused = nil
+	})
 	s.armInstaller(t, "Cd")
 	require.Contains(t, s.run(t, "power restart vm/prod-0"), "use --reinstall")
 	require.Contains(t, s.run(t, "eject vm/prod-0"), "prod-0: cleared the boot override\nprod-0: ejected\n")

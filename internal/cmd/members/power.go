@@ -128,11 +128,11 @@ func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string)
 		return cmdutil.VMType.WriteNames(w, names...)
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS", NextBoot: []string{"NEXT BOOT"}}
+	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
 	for _, m := range append([]MemberPower{header}, r.Members...) {
 		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
 		if format == cmdutil.Wide {
-			cells = append(cells, text.Printable(m.BMCAddress), cmp.Or(text.Printable(strings.Join(m.NextBoot, ", ")), "-"))
+			cells = append(cells, text.Printable(m.BMCAddress))
 		}
 		_, _ = fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}

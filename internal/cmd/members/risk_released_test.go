@@ -53,7 +53,7 @@ func TestWithAReleasedServerPowerStillSparesADeletedDisk(t *testing.T) {
 
 func TestWithAReleasedServerEjectDoesNotWaitForEver(t *testing.T) {
 	system := resource{PowerState: redfish.PowerOn}
-	system.Boot.BootSourceOverrideEnabled = "Disabled"
+	system.Boot.Enabled = "Disabled"
 	system.Oem.KubeVirt.InstanceUID = "a"
 	since := func(d time.Duration) string {
 		return fmt.Sprintf(`,"since":%q`, time.Now().Add(-d).Format(time.RFC3339))

@@ -31,9 +31,9 @@ func (s *testEnv) addPlainVM(t *testing.T, name string, vmLabels map[string]stri
 	require.NoError(t, err)
 	vm.ObjectMeta = metav1.ObjectMeta{Namespace: "default", Name: name, Labels: vmLabels}
 	vm.Spec.Template.ObjectMeta = metav1.ObjectMeta{}
-	// The VM comes first, because a disk that is older than its VM may contain data.
+	root := vmpolicy.DataVolumes(plane, 0)[0]
+	vm.Spec.DataVolumeTemplates = []kubevirtv1.DataVolumeTemplateSpec{{ObjectMeta: metav1.ObjectMeta{Name: root.Name}, Spec: root.Spec}}
 	require.NoError(t, s.cluster.Create(t.Context(), vm))
-	require.NoError(t, s.cluster.Create(t.Context(), vmpolicy.DataVolumes(plane, 0)[0]))
 	if vmLabels != nil {
 		s.runUntilSuccess(t, "power status vm/"+name)
 	}

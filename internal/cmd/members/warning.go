@@ -46,9 +46,9 @@ func (s *snippet) usedWarning() string {
 	case used == "" || s.For("abi"):
 		return ""
 	case s.For("ipi", "ztp"):
-		return "the installer will overwrite the disks of " + used + ", which have run and may hold a cluster; select others with --member"
+		return "the installer will overwrite the disks of " + used + ", which may contain data; select others with --member"
 	default:
-		return "printed as externallyProvisioned, because they have run and may hold a cluster: " + used + "; use --reinstall to let Metal3 overwrite them"
+		return "printed as externallyProvisioned, because their disks may contain data: " + used + "; use --reinstall to let Metal3 overwrite them"
 	}
 }
 

@@ -57,10 +57,10 @@ func domain(t *testing.T, text string) func(*fixture, handMade) {
 
 // claim adds a worker's root claim.
 func claim(size string, mode corev1.PersistentVolumeMode) func(*fixture, handMade) {
-	return func(d *fixture, _ handMade) {
+	return func(d *fixture, w handMade) {
 		requests := corev1.ResourceList{corev1.ResourceStorage: apiresource.MustParse(size)}
 		d.others = append(d.others, &corev1.PersistentVolumeClaim{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "system"},
+			ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "system", Labels: map[string]string{"kubevirt.io/created-by": string(w.UID)}},
 			Spec:       corev1.PersistentVolumeClaimSpec{VolumeMode: &mode, Resources: corev1.VolumeResourceRequirements{Requests: requests}},
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -37,11 +38,15 @@ func (d *fixture) addWorker() handMade {
 	index := len(d.others) / 2
 	name, exposed := fmt.Sprint("worker-", index), labels.Set{"redfish-enabled": "true"}
 	vm := &kubevirtv1.VirtualMachine{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Labels: exposed, Annotations: map[string]string{markers.Credentials: name}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: "worker", Labels: exposed, Annotations: map[string]string{markers.Credentials: name}},
 		Spec:       kubevirtv1.VirtualMachineSpec{Template: &kubevirtv1.VirtualMachineInstanceTemplateSpec{}},
 	}
 	if err := yaml.UnmarshalStrict(fmt.Appendf(nil, handMadeTemplate, index), &vm.Spec.Template.Spec); err != nil {
 		panic(err)
+	}
+	for _, disk := range []string{"system", "data"} {
+		blank := cdiv1.DataVolumeSpec{Source: &cdiv1.DataVolumeSource{Blank: &cdiv1.DataVolumeBlankImage{}}}
+		vm.Spec.DataVolumeTemplates = append(vm.Spec.DataVolumeTemplates, kubevirtv1.DataVolumeTemplateSpec{ObjectMeta: metav1.ObjectMeta{Name: disk}, Spec: blank})
 	}
 	secret := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, Labels: map[string]string{markers.Credentials: "true"}},

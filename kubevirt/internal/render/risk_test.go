@@ -148,6 +148,9 @@ func TestImageIsNeededOnlyWhileAnInstallerMayRun(t *testing.T) {
 	} {
 		m := newMember(changes, "node-0")
 		require.Empty(t, riskOf(renderSystem(m, nil), risk.InstallerNeedsImage).ID, "the drive is empty")
+		if m.IsActive() {
+			m.VMI.Hardware.Disks = []model.Disk{{Name: "root", VolumeKind: "dataVolume", BootOrder: 1}, {Name: "cd", VolumeKind: "dataVolume", CDROM: true, BootOrder: 2}}
+		}
 		m = m.WithMedium(redfish.MediaCd, &model.Medium{State: model.MediaReady, Image: "http://images.example.test/a.iso"})
 		require.Equal(t, want, riskOf(renderSystem(m, nil), risk.InstallerNeedsImage).ID != "", changes)
 	}
