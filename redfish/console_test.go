@@ -202,6 +202,8 @@ func TestConsolesChangesAndFailuresDoNotDisplaceEachOther(t *testing.T) {
 	withConsoles(t, func(t *testing.T, env *consoleEnv) {
 		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 100, MaxConnectionsPerUser: 100})
 		require.Equal(t, http.StatusNoContent, serve(env.service, post("operator", node0+reset, resetOn)).Code)
+		env.connect(serialURI, asUser("operator"))
+		next(t, env.opened)
 		for range 40 {
 			env.connect(consoleOf("cp1.node-0", redfish.ScreenshotConsole), asUser("operator"))
 			next(t, env.opened)
@@ -212,7 +214,8 @@ func TestConsolesChangesAndFailuresDoNotDisplaceEachOther(t *testing.T) {
 		}
 		entries := serve(env.service, get("operator", manager+"cp1.node-0"+auditEntries)).Body.String()
 		require.Equal(t, 1, strings.Count(entries, "returned 204"))
-		require.Equal(t, 32, strings.Count(entries, "returned 101"))
+		require.Contains(t, entries, "SerialConsole returned 101")
+		require.Equal(t, 2+32, strings.Count(entries, "returned 101"))
 		require.Equal(t, 32, strings.Count(entries, "returned 400"))
 	})
 }

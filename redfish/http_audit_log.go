@@ -2,6 +2,7 @@ package redfish
 
 import (
 	"net/http"
+	"path"
 	"slices"
 	"sync"
 	"time"
@@ -26,14 +27,19 @@ type auditKind int
 const (
 	auditedChange auditKind = iota
 	auditedConsole
+	// auditedScreenshot is apart from the consoles, because each visit to a VM's overview in the web UI opens one.
+	auditedScreenshot
 	// auditedAttempt is a request that has not changed the VM. Any user who sees the VM can send these in bulk.
 	auditedAttempt
 	auditKinds
 )
 
 func (req *request) auditKind() auditKind {
+	isWebSocket := req.status == http.StatusSwitchingProtocols
 	switch {
-	case req.status == http.StatusSwitchingProtocols:
+	case isWebSocket && path.Base(req.route.path) == string(ScreenshotConsole):
+		return auditedScreenshot
+	case isWebSocket:
 		return auditedConsole
 	case req.change != nil:
 		return auditedChange
