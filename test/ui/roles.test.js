@@ -161,11 +161,7 @@ async function addAndEditAccount(page) {
   await button(page, 'Save').click();
   await alert(page, /password/i).waitFor();
   await page.getByLabel('New password').clear();
-  for (let guess = 0; guess < 10; guess++) await assert.rejects(openSession('viewer', `wrong ${guess}`));
   await button(page, 'Save').click();
-  await confirm(page, 'Unlock viewer', 'Unlock');
-  await alert(page, 'Unlocked').waitFor();
-  await openSession('viewer');
   await page.getByRole('row', { name: 'ci Operator cp1, cp2 Disabled' }).waitFor();
 }
 

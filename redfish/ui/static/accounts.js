@@ -45,8 +45,7 @@ function accountButtons(account, ask) {
   /** @param {string} text @param {typeof edit} act */
   const button = (text, act) =>
     actionButton(text, account, () => act(account, ask), { 'aria-label': `${text} ${account.UserName}` });
-  const changes = isEditable(account) ? [button('Edit', edit), button('Delete', remove)] : [];
-  return [...changes, account.Locked && button('Unlock', unlock)];
+  return isEditable(account) ? [button('Edit', edit), button('Delete', remove)] : [];
 }
 
 /** @param {Account} [account] Absent for a new one. */
@@ -113,14 +112,5 @@ function remove(account, ask) {
   return ask({ title: `Delete ${account.UserName}?`, action: 'Delete', danger: true }, [effect], async () => {
     await request('DELETE', account['@odata.id']);
     return `Deleted “${account.UserName}”.`;
-  });
-}
-
-/** @param {Account} account @param {Ask} ask */
-function unlock(account, ask) {
-  const effect = el('p', {}, 'The clients that sent too many wrong passwords can try again at once.');
-  return ask({ title: `Unlock ${account.UserName}?`, action: 'Unlock' }, [effect], async () => {
-    await request('PATCH', account['@odata.id'], { Locked: false });
-    return `Unlocked “${account.UserName}”.`;
   });
 }
