@@ -59,3 +59,12 @@ test('the link logs in once, consoles work through the proxy, and Ctrl-C logs ou
   assert.match(trace, /101 Switching Protocols/);
   for (const secret of [password, token]) assert.ok(!(opened + out + trace + server.log()).includes(secret));
 });
+
+test('closing the terminal logs out', async (t) => {
+  const server = await startServer();
+  const { command, ended } = await startCommand(t, server.url);
+  command.kill('SIGHUP');
+  const [, trace, [status]] = await ended;
+  assert.equal(status, 0, trace);
+  assert.match(trace, /DELETE \S+\/Sessions\/\w+: 204/);
+});

@@ -7,6 +7,8 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"os/signal"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -67,6 +69,11 @@ func (f *uiFlags) validate(cmd *cobra.Command, args []string) error {
 }
 
 func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	if !signal.Ignored(syscall.SIGHUP) { // closing the terminal logs out, except under nohup
+		var stop context.CancelFunc
+		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer stop()
+	}
 	client, page, err := f.connect(ctx, cmd, c)
 	if err != nil {
 		return err

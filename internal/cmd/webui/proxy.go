@@ -1,13 +1,16 @@
 package webui
 
 import (
+	"encoding/json"
 	"io"
 	"log"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
 func newHandler(client *bmc.Client, login *login) http.Handler {
@@ -26,8 +29,9 @@ func newHandler(client *bmc.Client, login *login) http.Handler {
 
 func newProxy(client *bmc.Client) http.Handler {
 	return &httputil.ReverseProxy{
-		Transport: client.Transport(),
-		ErrorLog:  log.New(io.Discard, "", 0), // the page reports a failure, and -v its cause
+		Transport:    client.Transport(),
+		ErrorLog:     log.New(io.Discard, "", 0), // the page reports a failure
+		ErrorHandler: explainFailure,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(client.Service().URL(""))
 			if r.In.Header.Get("Origin") == "http://"+r.In.Host { // the server must still see any other origin as foreign
@@ -36,4 +40,20 @@ func newProxy(client *bmc.Client) http.Handler {
 			r.Out.Header.Del("Cookie") // they belong to other programs on this host
 		},
 	}
+}
+
+// explainFailure answers the page's requests with a Redfish error, which it shows, and a reload with text.
+func explainFailure(w http.ResponseWriter, r *http.Request, err error) {
+	message := "The server cannot be reached: " + err.Error()
+	if bmc.IsUntrusted(err) { // it was trusted at the login
+		message = "The server's certificate has changed or expired (" + err.Error() + "). Run " + cmdutil.Program +
+			" ui again. If you use --ca-file, give it the new certificate's CA."
+	}
+	if !strings.HasPrefix(r.URL.Path, bmc.ServiceRoot) {
+		http.Error(w, message, http.StatusBadGateway)
+		return
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(http.StatusBadGateway)
+	_ = json.NewEncoder(w).Encode(map[string]any{"error": map[string]string{"message": message}})
 }
