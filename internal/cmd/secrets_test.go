@@ -3,6 +3,8 @@ package cmd
 import (
 	"context"
 	"encoding/base64"
+	"encoding/hex"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -24,6 +26,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testsecret"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -34,10 +37,7 @@ const planted = "PLANTED"
 
 func requireNoSecret(t *testing.T, output string, others ...string) {
 	t.Helper()
-	for _, secret := range append(others, planted, e2e.Password, "admin:"+e2e.Password, fixture.AdminPassword) {
-		require.NotContains(t, output, secret)
-		require.NotContains(t, output, base64.StdEncoding.EncodeToString([]byte(secret)))
-	}
+	require.Empty(t, testsecret.Find(output, append(others, planted, e2e.Password, fixture.AdminPassword)...))
 }
 
 func kubeconfigFlag(t *testing.T, cluster *sim.Server) string {
@@ -57,13 +57,14 @@ func TestNeitherTheTraceNorTheReportHasASecret(t *testing.T) {
 	trace += requireLine(t, f, "list -u admin -l a!="+planted+flags, cmdutil.ExitOK)
 	trace += requireLine(t, f, "list --token-file "+writeFile(t, []byte(planted))+flags, cmdutil.ExitFailure)
 	require.Regexp(t, `(?s)GET \S+/virtualmachines/node-1: 200.*using server .*POST \S+BootImage: 202.*: 401`, trace)
-	requireNoSecret(t, trace, cluster.RESTConfig().BearerToken, "?")
+	requireNoSecret(t, trace, cluster.RESTConfig().BearerToken)
+	require.NotContains(t, trace, "?")
 
-	requireLine(t, f, "list -u "+planted+flags, cmdutil.ExitFailure) // a password, typed as the name
-	crash := run(t, "authentication: {users: [{username: a, password: a,"+planted+"}]}", nil, "config", "check", "-").err
+	requireLine(t, f, "list -u "+planted+flags, cmdutil.ExitFailure)                               // a password, typed as the name
+	crash := cmdutil.Program + ": authentication.users[0]." + planted + " (line 1): unknown key\n" // as releases wrote it
 	p.Stop()
 	require.Contains(t, p.Log.String(), planted)
-	report := writeReport(t, p.Log.String()+crash+`headers: {"Authorization": ["Basic `+planted+`"]}`)
+	report := writeReport(t, p.Log.String()+crash+`{"level": "INFO", "headers": {"Authorization": ["Basic `+planted+`"]}}`)
 	requireNoSecret(t, report)
 	for _, want := range []string{
 		"kubernetes: v1.99.0", "check: server", "username: fence", "server-0 (previous)", "BootImage", "VirtualMachine/default/a", "http://host/a.iso",
@@ -72,7 +73,45 @@ func TestNeitherTheTraceNorTheReportHasASecret(t *testing.T) {
 	}
 }
 
+func TestPasswordThatYAMLTakesForAKeyIsNotQuoted(t *testing.T) {
+	t.Parallel()
+	for _, password := range []string{"password: a," + planted, "password:" + planted} {
+		problems := run(t, "authentication: {users: [{username: a, "+password+"}]}", nil, "config", "check", "-").err
+		require.Contains(t, problems, "authentication.users[0] (line 1): has an unknown key")
+		requireNoSecret(t, problems)
+	}
+}
+
+func TestReportOmitsWhatReleasesHaveLogged(t *testing.T) {
+	t.Parallel()
+	entry := func(level, body string) string {
+		return fmt.Sprintf(`{"time":"2026-01-01T00:00:00Z","level":%q,"msg":"Response Body","body":%q}`, level, body)
+	}
+	secret := `{"metadata":{},"data":{"password":"` + base64.StdEncoding.EncodeToString([]byte(planted)) + `"}}`
+	dump := hex.Dump([]byte("k8s\x00protobuf" + planted))
+	for name, log := range map[string]string{
+		"server":                 entry("DEBUG", secret),
+		"protobuf":               entry("DEBUG", dump),
+		"controller below debug": entry("DEBUG-4", secret),
+		"end of a long line":     entry("DEBUG", secret)[60:],
+		"several lines":          "Response Body:\n" + dump + planted,
+		"object in an error":     `{"level":"ERROR","msg":"Unable to add watch event object to store","object":` + secret + `}`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			report := writeReport(t, log+"\n"+`{"level":"WARN","msg":"the next entry"}`)
+			requireNoSecret(t, report)
+			require.Contains(t, report, "the next entry")
+		})
+	}
+}
+
 var objectsWithSecrets = []string{`
+apiVersion: kubevirt.io/v1
+kind: VirtualMachine
+metadata:
+  namespace: default
+  name: member
+  annotations: {kubevirt-redfish.io/applied: '{"machine":{"spec":{"template":{"spec":{"volumes":[{"cloudInitNoCloud":{"userData":"PLANTED"}}]}}}}}'}`, `
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

@@ -106,6 +106,12 @@ func (d *decoder) decodeStruct(v reflect.Value, n *yaml.Node, path string) {
 			d.lines[keyPath] = keyNode.Line
 			return
 		}
+		// In {password: a,b} and {password:b}, YAML takes b for a key or a part of one.
+		mayBePassword := v.Type() == reflect.TypeFor[User]() && inputfile.IsNull(value)
+		if mayBePassword {
+			d.addProblem(keyNode, path, "has an unknown key without a value; put a space after each colon, and quote a password that has a comma")
+			return
+		}
 		report := &d.warnings
 		if d.strict || isStrictSection(path) {
 			report = &d.problems

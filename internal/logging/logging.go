@@ -1,6 +1,6 @@
 // Package logging sets up the JSON log of the commands that run as pods.
 //
-// It imports config, and redfish for the name of the access log's entries.
+// It imports config, text, and redfish for the name of the access log's entries.
 package logging
 
 import (
@@ -37,20 +37,23 @@ func ErrorHandler(next slog.Handler, shutdown <-chan struct{}) slog.Handler {
 }
 
 func newLogger(w io.Writer, l config.Logging) (logger *slog.Logger, flush func()) {
-	level := l.Level
+	// slog accepts levels such as debug-4. Below debug, client-go logs the bodies of requests and responses.
+	level := max(l.Level, slog.LevelDebug)
 	if l.Off {
 		level = slog.LevelError
 	}
 	out := &batchWriter{out: w}
 	out.timer = time.AfterFunc(maxBatchDelay, out.flush)
-	return slog.New(batchHandler{slog.NewJSONHandler(out, &slog.HandlerOptions{Level: level}), out, false}), out.flush
+	handler := slog.NewJSONHandler(out, &slog.HandlerOptions{Level: level, ReplaceAttr: redactAttr})
+	return slog.New(batchHandler{handler, out, false}), out.flush
 }
 
 // debugHandler demotes all entries to debug. client-go logs every retry, and the backend already logs the failure once.
 type debugHandler struct{ slog.Handler }
 
-func (d debugHandler) Enabled(ctx context.Context, _ slog.Level) bool {
-	return d.Handler.Enabled(ctx, slog.LevelDebug)
+// Enabled never raises a level to debug, because the entries below it have secrets.
+func (d debugHandler) Enabled(ctx context.Context, level slog.Level) bool {
+	return d.Handler.Enabled(ctx, min(level, slog.LevelDebug))
 }
 
 // Handle checks the level itself, because klog logs errors without calling Enabled.

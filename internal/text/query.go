@@ -10,6 +10,7 @@ var (
 	quotedQuery = regexp.MustCompile(`("[^"\s?][^"?]*)\?(?:\\.|[^"\\\s])(?:\\.|[^"\\])*"`)
 	// A query without quotes ends at a space, but further parameters may follow that.
 	bareQuery = regexp.MustCompile(`(?:\?[^"\s]|&[\w.%-]+=)\S*`)
+	urlLogin  = regexp.MustCompile(`://[^/\s"]*@`)
 )
 
 // WithoutQueries removes what looks like a URL's query from a message. The query of an image URL often is a credential.
@@ -18,4 +19,9 @@ func WithoutQueries(message string) string {
 		return message
 	}
 	return bareQuery.ReplaceAllString(quotedQuery.ReplaceAllString(message, `$1"`), "")
+}
+
+// WithoutURLSecrets removes the logins and the queries of the URLs in a message.
+func WithoutURLSecrets(message string) string {
+	return WithoutQueries(urlLogin.ReplaceAllString(message, "://"))
 }

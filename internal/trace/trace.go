@@ -23,7 +23,7 @@ func To(ctx context.Context, logger *log.Logger) context.Context {
 // Print adds a line to the trace, if there is one.
 func Print(ctx context.Context, line string) {
 	if logger, ok := ctx.Value(loggerKey{}).(*log.Logger); ok {
-		logger.Print(text.Printable(text.WithoutQueries(line)))
+		logger.Print(text.Printable(text.WithoutURLSecrets(line)))
 	}
 }
 

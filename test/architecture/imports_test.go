@@ -49,7 +49,7 @@ func TestForbiddenDependencies(t *testing.T) {
 			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd", commands},
 		},
 		"the binary has no test code": {
-			[]string{"cmd/kubevirt-redfish"}, []string{"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait"},
+			[]string{"cmd/kubevirt-redfish"}, []string{"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "internal/testsecret"},
 		},
 		"kubectl's libraries would make the binary a third larger": {
 			[]string{"cmd/kubevirt-redfish"}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},

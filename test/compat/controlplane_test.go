@@ -140,14 +140,19 @@ kind: ValidatingWebhookConfiguration
 metadata: {name: kubevirt-redfish-guard}
 webhooks: [{clientConfig: {url: "https://localhost"}}]`
 
+func (c *cluster) serveControllerObjects(t *testing.T) {
+	t.Helper()
+	customResources := objectsOfKind(c.objects, "VirtualizedControlPlane", "HostMaintenance")
+	c.serveObjects(t, append(customResources, decode[*unstructured.Unstructured](t, webhookConfig))...)
+}
+
 func TestControllerResumesFromReleasedObjects(t *testing.T) {
 	forEachRelease(t, checkControllerResumes)
 }
 
 func checkControllerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
-	customResources := objectsOfKind(c.objects, "VirtualizedControlPlane", "HostMaintenance")
-	c.serveObjects(t, append(customResources, decode[*unstructured.Unstructured](t, webhookConfig))...)
+	c.serveControllerObjects(t)
 	// The control plane in namespace cp is at rest. Those in other namespaces have work left, which the scenarios follow.
 	atRest := slices.DeleteFunc(slices.Clone(c.objects), func(object *unstructured.Unstructured) bool {
 		return object.GetNamespace() != "cp"
@@ -156,7 +161,7 @@ func checkControllerResumes(t *testing.T, r release) {
 	membersBefore := c.snapshot(t, atRest)
 	nodesBefore := c.snapshot(t, nodes)
 
-	guardURL, metricsURL := startController(t, c)
+	_, guardURL, metricsURL := startController(t, c)
 	waitForReconciles(t, c, metricsURL)
 	require.Equal(t, nodesBefore, c.snapshot(t, nodes), "the cordon must survive an upgrade")
 
@@ -207,17 +212,17 @@ func waitForReconciles(t *testing.T, c *cluster, metricsURL string) {
 }
 
 // startController waits until the controller is ready, and tries other ports if another process took one first.
-func startController(t *testing.T, c *cluster) (guardURL, metricsURL string) {
+func startController(t *testing.T, c *cluster, env ...string) (process *e2e.Process, guardURL, metricsURL string) {
 	t.Helper()
 	for {
 		guard, metrics := e2e.FreeAddress(t), e2e.FreeAddress(t)
-		process := e2e.Run(t, nil, "controller", "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--leader-elect=false", "--listen", guard, "--metrics-listen", metrics)
+		process = e2e.Run(t, env, "controller", "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--leader-elect=false", "--listen", guard, "--metrics-listen", metrics)
 		isPortTaken := func() bool { return strings.Contains(process.Log.String(), "address already in use") }
 		poll.Until(t, func() bool {
 			return isPortTaken() || send(t, http.MethodGet, "http://"+metrics+"/readyz", nil, nil).status == http.StatusOK
 		}, timeout, pollInterval, "the controller did not become ready")
 		if !isPortTaken() {
-			return "https://" + guard, "http://" + metrics
+			return process, "https://" + guard, "http://" + metrics
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"runtime"
 	"slices"
-	"strings"
 
 	yamlv3 "go.yaml.in/yaml/v3"
 	corev1 "k8s.io/api/core/v1"
@@ -120,9 +119,5 @@ func (b *bugReport) addLog(ctx context.Context, name string, request *rest.Reque
 		b.note("log of "+name, err)
 		return
 	}
-	var kept strings.Builder
-	for line := range strings.Lines(string(content)) {
-		kept.WriteString(redactLogLine(line))
-	}
-	b.Logs[name] = kept.String()
+	b.Logs[name] = redactLog(string(content))
 }

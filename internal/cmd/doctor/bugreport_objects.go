@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // maxObjects limits each kind in each namespace.
@@ -79,6 +80,7 @@ func (k reportedKind) excerpt(o *unstructured.Unstructured) map[string]any {
 	}
 	records := o.GetAnnotations() // others may copy the spec, as kubectl's does
 	maps.DeleteFunc(records, func(key, _ string) bool { return !strings.HasPrefix(key, v1alpha1.GroupVersion.Group+"/") })
+	delete(records, markers.Applied) // it copies a member's template
 	if len(records) > 0 {
 		excerpt["metadata.annotations"] = records
 	}

@@ -3,29 +3,51 @@ package doctor
 import (
 	"encoding/json"
 	"regexp"
+	"slices"
 	"strings"
 
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 var (
-	urlLogin = regexp.MustCompile(`://[^/\s"]*@`)
+	// crashLine matches the lines of a Go stack trace, and the causes that the runtime words itself.
+	crashLine = regexp.MustCompile(`^(panic: runtime error: .*|fatal error: .*|goroutine \d+ .*:|created by .*|` +
+		`\S+\.\S+\([\da-fx{}?_,. ]*\)|\t\S+:\d+( \+0x.*)?)?\n$`)
 	// failedLogin is the user name of a refused request, where people sometimes type their password.
 	failedLogin = regexp.MustCompile(`(\blogin(?:":|=))(?:"(?:\\.|[^"\\])*"|\S+)`)
 	// headerSecret is for the legacy product's log.
 	headerSecret = regexp.MustCompile(`(?i)\b(authorization|x-auth-token)(["\\]*[:=]).*`)
 )
 
-// redactLogLine withholds what can quote a password from an invalid configuration; see [installation.describeProblem].
-func redactLogLine(line string) string {
-	isFatal := strings.HasPrefix(line, cmdutil.Program+": ")
-	if isFatal || strings.Contains(line, "configuration") {
-		return "(withheld: a fatal error or a line about the configuration)\n"
+const withheldLines = "(withheld: lines that can have secrets, such as debug entries and fatal errors)\n"
+
+// redactLog replaces each run of lines that are not known to be safe with one notice.
+func redactLog(log string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(log) {
+		if isSafeLogLine(line) {
+			line = failedLogin.ReplaceAllString(line, `$1"(withheld)"`)
+			kept.WriteString(headerSecret.ReplaceAllString(line, "$1$2(withheld)"))
+		} else if !strings.HasSuffix(kept.String(), withheldLines) {
+			kept.WriteString(withheldLines)
+		}
 	}
-	return headerSecret.ReplaceAllString(failedLogin.ReplaceAllString(line, `$1"(withheld)"`), "$1$2(withheld)")
+	return kept.String()
+}
+
+// isSafeLogLine also has to judge the logs of cec4f179 and earlier releases, which have the bodies of Secrets at levels
+// such as DEBUG and DEBUG-4. It requires a whole entry, because the tail of a log can begin within a long line.
+func isSafeLogLine(line string) bool {
+	var entry struct{ Level string }
+	if json.Unmarshal([]byte(line), &entry) != nil {
+		return crashLine.MatchString(line)
+	}
+	isAboveDebug := slices.Contains([]string{"INFO", "WARN", "ERROR"}, entry.Level)
+	hasObject := strings.Contains(line, `"metadata":{`)
+	mayQuotePassword := strings.Contains(line, "configuration") // see [installation.describeProblem]
+	return isAboveDebug && !hasObject && !mayQuotePassword
 }
 
 // redact returns a value as YAML, without the logins and queries of the URLs in it.
@@ -46,7 +68,7 @@ func redactTree(node any) any {
 	case string:
 		var lines []string
 		for line := range strings.SplitSeq(node, "\n") {
-			lines = append(lines, text.Printable(text.WithoutQueries(urlLogin.ReplaceAllString(line, "://"))))
+			lines = append(lines, text.Printable(text.WithoutURLSecrets(line)))
 		}
 		return strings.Join(lines, "\n")
 	case []any:
