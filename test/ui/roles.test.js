@@ -51,8 +51,8 @@ const server = await startServer({
 /** @param {string} path */
 const read = (path) => server.redfish('GET', `/redfish/v1/${path}`);
 /** @param {string} UserName */
-const openSession = (UserName, Password = password) =>
-  server.redfish('POST', '/redfish/v1/SessionService/Sessions', { UserName, Password });
+const openSession = (UserName) =>
+  server.redfish('POST', '/redfish/v1/SessionService/Sessions', { UserName, Password: password });
 /** @param {Page} page @param {string} route */
 const visit = (page, route) => page.goto(`${server.url}/ui/#/${route}`);
 /** @param {Page} page */
