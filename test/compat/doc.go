@@ -25,7 +25,9 @@
 //     controller-scenarios.yaml says how the controller and the commands continue from them. See step for the format.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
-// The objects of cec4f179 have every record and field that it added, and leave most unchanged ones to 52769e8.
+// The objects of cec4f179 have every record and field that it added, and leave most unchanged ones to 52769e8. The PVCs
+// of its plain VMs were given the created-by label and the storage-provisioner annotation, which a cluster sets and its
+// simulator did not.
 //
 // Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario expects them
 // to be in force. The toleration drain-deadlock is missing, because it is on a launcher pod, which the simulator recreates.

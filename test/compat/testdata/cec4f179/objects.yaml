@@ -1062,9 +1062,10 @@
     name: action-importing-root
     namespace: vms
     uid: 6296a312-812a-4de1-af3e-79adf7d76a03
-    labels: {app: containerized-data-importer}
+    labels: {app: containerized-data-importer, kubevirt.io/created-by: f621ada2-d776-4976-8863-209bb53683b2}
     annotations:
       guest.kubevirt-redfish.io/content: blank
+      volume.kubernetes.io/storage-provisioner: sim.kubevirt-redfish.io
     ownerReferences: [{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, name: action-importing-root, uid: 904c0f43-8125-41de-a8ab-e71ab5f764c3, controller: true, blockOwnerDeletion: true}]
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: pvc-6296a312-812a-4de1-af3e-79adf7d76a03, volumeMode: Filesystem}
   status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
@@ -1074,9 +1075,10 @@
     name: image-started-root
     namespace: vms
     uid: 3989b15f-162f-4d7e-8b5a-26be0a2e32fc
-    labels: {app: containerized-data-importer}
+    labels: {app: containerized-data-importer, kubevirt.io/created-by: c77ed7b7-43d2-4b02-8ad7-2dd4c3def5f3}
     annotations:
       guest.kubevirt-redfish.io/content: blank
+      volume.kubernetes.io/storage-provisioner: sim.kubevirt-redfish.io
     ownerReferences: [{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, name: image-started-root, uid: 75a7a57d-eef2-42c6-9164-9ccb4a0f21b8, controller: true, blockOwnerDeletion: true}]
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: pvc-3989b15f-162f-4d7e-8b5a-26be0a2e32fc, volumeMode: Filesystem}
   status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
@@ -1137,9 +1139,10 @@
     name: passed-over-root
     namespace: vms
     uid: 4280ecf2-48e5-4ade-9db7-0bab77f5e020
-    labels: {app: containerized-data-importer}
+    labels: {app: containerized-data-importer, kubevirt.io/created-by: cb73d82d-d091-44a0-b68d-fa9603ea644b}
     annotations:
       guest.kubevirt-redfish.io/content: blank
+      volume.kubernetes.io/storage-provisioner: sim.kubevirt-redfish.io
     ownerReferences: [{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, name: passed-over-root, uid: bc8c0529-a059-4b5c-8139-ff01593d1bba, controller: true, blockOwnerDeletion: true}]
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeName: pvc-4280ecf2-48e5-4ade-9db7-0bab77f5e020, volumeMode: Filesystem}
   status: {phase: Bound, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi}}
