@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -138,4 +139,25 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 			return installation.VMI == "" || installation.Describes(string(e.vmi(member).UID))
 		})
 	}
+}
+
+// Ironic before version 38 ejects the ISO of an agent that has yet to deploy anything.
+func TestMemberInAnEjectedLiveISOStaysInstalling(t *testing.T) {
+	e := newEnv(t)
+	b := e.startBMC()
+	p := e.createPlane("cp", "{cpu: 2, memory: 4Gi, terminationGracePeriodSeconds: 1, health: {stabilization: 1s}, bmc: {url: '"+b.URL+"'}}",
+		guestSpec(guest.KeyAgent, "always"))
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	for i := range 3 {
+		m := p.waitPhase(i, v1alpha1.MemberOff)
+		b.waitStatus(b.login(m.BMCSecretName), m.Name, http.StatusOK)
+		b.waitSystem(m.Name, `"MayHoldData":false`)
+	}
+	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", e.isoWith("live"))
+	b.waitSystem("cp-0", `"State":"Started"`)
+	e.eventually("the live system is ready", func() bool { return !upSince(e.vmi("cp-0")).IsZero() })
+	e.run(0, "eject", "cp", "-n", e.namespace, "--insecure", "--force")
+
+	e.consistentlyFor(5*time.Second, "the guard refuses the eviction", func() bool { return e.evict("cp-0", "All") != nil })
+	require.Equal(t, v1alpha1.DataFirstInstallation, p.waitPhase(0, v1alpha1.MemberInstalling).Data)
 }
