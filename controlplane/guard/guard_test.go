@@ -134,7 +134,9 @@ func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
 func TestGuardDeniesEvictionOfAMemberThatWouldReinstall(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	next := &o.Machines[0].Spec.Template.Spec
-	next.Domain.Devices.Disks[0].BootOrder, next.Volumes = new(uint(3)), append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk})
+	next.Domain.Devices.Disks[0].BootOrder = new(uint(3))
+	iso := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}
+	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
 	require.Contains(t, newCluster(t, o).review("cp1/prod-0", "{}"), "its next start would boot from CD")
 }
 

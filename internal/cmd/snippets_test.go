@@ -34,7 +34,7 @@ func TestSnippetsPrintTheCertificatesOfACAFileButNeverItsKey(t *testing.T) {
 	var vm kubevirtv1.VirtualMachine
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`{metadata: {namespace: cp1, name: w, labels: {role: worker}}, spec: {template: {spec: {
 		domain: {cpu: {cores: 2}, memory: {guest: 8Gi}, devices: {interfaces: [{name: a, macAddress: "02:00:00:00:00:01"}], disks: [{name: a, disk: {bus: virtio}}]}},
-		volumes: [{name: a, dataVolume: {name: a}}]}}}}`), &vm))
+		volumes: [{name: a, dataVolume: {name: a}}]}}, dataVolumeTemplates: [{metadata: {name: a}, spec: {source: {blank: {}}}}]}}`), &vm))
 	commands := cmdutil.Factory{Env: noEnv, Connect: connectTo(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&vm).Build())}
 	var stdout, stderr strings.Builder
 	args := append(strings.Fields("snippets ipi -l role=worker --bmc-url https://bmc.bmc.svc --username installer"), "--password-file", passwordFile, "--ca-file", caFile)

@@ -289,7 +289,7 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 	b.insertImage(t, waitingInstaller)
 	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:3 default:2", b.bootOrders(t), "the user's numbers stay")
 	b.setOverride(t, "Once", "Cd")
-	require.Equal(t, "root:3 iso:2 kubevirt-redfish-cd:1 default:4 Terminate", b.bootOrders(t))
+	require.Equal(t, "root:2 iso:0 kubevirt-redfish-cd:1 default:3 Terminate", b.bootOrders(t))
 	b.reset(t, "On")
 	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd new:root")

@@ -151,7 +151,7 @@ func TestSnippetsWarnAboutHostsBelowTheMinimumSize(t *testing.T) {
 		"overhead added":       {variant: variant{worker: claim("106G", corev1.PersistentVolumeFilesystem)}},
 		"claim not created yet": {variant{worker: func(_ *fixture, w handMade) {
 			w.devices.Disks = w.devices.Disks[2:]
-			require.NoError(t, yaml.UnmarshalStrict([]byte("[{metadata: {name: data}, spec: {storage: {resources: {requests: {storage: 30Gi}}}}}]"), &w.Spec.DataVolumeTemplates))
+			require.NoError(t, yaml.UnmarshalStrict([]byte("{storage: {resources: {requests: {storage: 30Gi}}}}"), &w.Spec.DataVolumeTemplates[1].Spec))
 		}}, openShift, "a root disk of 100G"},
 		"instance type": {variant: variant{worker: func(d *fixture, w handMade) {
 			domain(t, "{cpu: null, resources: {requests: null}}")(d, w)
