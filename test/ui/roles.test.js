@@ -163,6 +163,7 @@ async function addAndEditAccount(page) {
   await page.getByLabel('New password').clear();
   await button(page, 'Save').click();
   await page.getByRole('row', { name: 'ci Operator cp1, cp2 Disabled' }).waitFor();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' }); // the list can show the change first
 }
 
 /** @param {Page} page @param {Role} role */

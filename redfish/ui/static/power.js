@@ -3,7 +3,10 @@ import { el } from './dom.js';
 import { menu } from './menu.js';
 import { stableId, systemUri } from './redfish.js';
 
-/** Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state. */
+/**
+ * Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state.
+ * @type {{type: string, label: string, kind?: string, states: (string | null)[], effect: string}[]}
+ */
 export const resets = [
   {
     type: 'On',
