@@ -110,7 +110,7 @@ func New(id ID, message, resolution string) Risk {
 // SecondResetRefused returns the risk of a member that reset protection lets go down, but not together with another.
 func SecondResetRefused() Risk {
 	r := New(ResetRefused, "Reset protection would stop one member and refuse the others.",
-		"Set spec.bmc.resetProtection to Warn until they are running again.")
+		"Set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn until they are running again.")
 	r.MinSystems = 2
 	return r
 }

@@ -31,7 +31,7 @@ func (s *testEnv) armInstaller(t *testing.T, target string) {
 }
 
 func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {
-	const refusal = "prod-0: failed: The next start is set to boot from the virtual CD.*eject --clear-override.*use --reinstall"
+	const refusal = "prod-0: failed: The next start is set to boot from the virtual CD.*eject vm/prod-0 -n default --clear-override.*use --reinstall"
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)
 	s.armInstaller(t, "Cd")

@@ -37,10 +37,12 @@ type resetOperation struct {
 	resetType redfish.ResetType
 }
 
-func (*resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+// check names the command that disarms an installer.
+func (r *resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
 	for i := range risks {
 		if risks[i].ID == risk.DataOverwritten {
-			risks[i].Resolution = "To boot the disk, first run `" + cmdutil.Program + " eject --clear-override` for this VM."
+			risks[i].Resolution = fmt.Sprintf("To boot the disk, first run `%s eject vm/%s -n %s --clear-override`.",
+				cmdutil.Program, r.Name, r.selected.VM.Namespace)
 		}
 	}
 	return risks, nil

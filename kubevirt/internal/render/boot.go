@@ -80,7 +80,7 @@ func runningRebootWarning(m *model.Machine, known *model.Capabilities) string {
 		return "The guest has booted from " + string(m.VMI.Hardware.BootSequence()[0].Source) + " again, and was left running because an installer may be at work. " +
 			"If the installation had finished before, reset the system through Redfish."
 	case stale && !noticesReboot(m, assumedCapabilities(m, known)):
-		warning := "The guest was started with a one-time boot override. A reboot from inside the guest boots from " +
+		warning := "The guest was started with a boot override. A reboot from inside the guest boots from " +
 			string(m.VMI.Hardware.BootSequence()[0].Source) + " again. To end the override, reset the system through Redfish, or power it off and on."
 		return withLogObstacles(warning, &m.VMI.Hardware, known)
 	case !m.IsStopping() && m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && !m.RunsAlways() && m.Override().Restart == "":

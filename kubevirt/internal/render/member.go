@@ -94,7 +94,7 @@ func protectionRisks(m *model.Machine, q model.Quorum) []risk.Risk {
 		return nil
 	case q.LacksOthers(m):
 		return []risk.Risk{risk.New(risk.ResetRefused, "Reset protection refuses this while another member is down.",
-			"Wait until the other members are healthy, or set spec.bmc.resetProtection to Warn.")}
+			"Wait until the other members are healthy, or set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn.")}
 	default:
 		return []risk.Risk{risk.SecondResetRefused()}
 	}
