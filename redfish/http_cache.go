@@ -41,7 +41,7 @@ type responseCache struct {
 	excerpts *lru.Cache[excerptKey, excerpt]
 }
 
-// responseCacheSize allows about 11 MiB of systems.
+// responseCacheSize allows about 13 MiB of systems.
 const responseCacheSize = 2048
 
 func newResponseCache() *responseCache {

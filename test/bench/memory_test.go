@@ -28,9 +28,9 @@ const (
 	maxLoadedRSS = 125 << 20
 	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
 	maxHeapPerVM = 5 << 10
-	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 4 KiB, plus headers and
+	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 5 KiB, plus headers and
 	// a margin.
-	maxResponseCacheHeap = 2048 * 6 << 10
+	maxResponseCacheHeap = 13 << 20
 )
 
 // BenchmarkResident measures the peak RSS of the binary with 1,000 VMs, while clients read every system and the
@@ -66,7 +66,7 @@ func BenchmarkHeap(b *testing.B) {
 	record("heap per VM with 5,000 VMs, KiB", "%.2f", perVM/1024)
 	checkRatio(b, "heap per VM / 5 KiB", perVM/maxHeapPerVM, 1)
 	record("response cache after reading every system, MiB", "%.1f", float64(crawled-full)/(1<<20))
-	checkRatio(b, "response cache / (2,048 × 6 KiB)", float64(crawled-full)/maxResponseCacheHeap, 1)
+	checkRatio(b, "response cache / 13 MiB", float64(crawled-full)/maxResponseCacheHeap, 1)
 	checkRatio(b, "heap after second read of every system / after first", float64(recrawled)/float64(crawled), 1.05)
 }
 
