@@ -294,7 +294,7 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd new:root")
 	eventually(t, "the user's order is back: "+b.bootOrders(t), func() bool {
-		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:3 default:2"
+		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:4 default:2" // the interface of the installer's VMI had 3
 	})
 	b.eject(t, b.id())
 	b.reset(t, "ForceOff")
