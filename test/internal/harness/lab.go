@@ -105,7 +105,7 @@ func (l *Lab) State() string { return filepath.Dir(l.Kubeconfig) }
 func (l *Lab) Shell(t testing.TB) Shell {
 	t.Helper()
 	path := filepath.Dir(Kubectl(t)) + ":" + os.Getenv("PATH")
-	return Isolated(t, "PATH="+path, "KUBECONFIG="+l.Kubeconfig, "KUBECACHEDIR="+filepath.Join(l.State(), "kubectl")).In("")
+	return Isolated(t, "PATH="+path, "KUBECONFIG="+l.Kubeconfig, "KUBECACHEDIR="+filepath.Join(l.State(), "kubectl-cache")).In("")
 }
 
 // Kubectl returns the path of the lab's kubectl.

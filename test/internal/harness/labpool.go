@@ -51,6 +51,60 @@ func SharedLab(t testing.TB) *Lab {
 	return lab
 }
 
+// idleLabs holds the labs that [ExclusiveLab] has started and no test uses.
+var idleLabs struct {
+	sync.Mutex
+	labs []*Lab
+}
+
+// ExclusiveLab returns a lab that no other test uses until this one has cleaned up, so that it may drain nodes or change
+// cluster-wide objects. It calls [ParallelOnLabs], and starts a lab if none is idle. So -parallel sets the number of labs.
+func ExclusiveLab(t testing.TB) *Lab {
+	t.Helper()
+	ParallelOnLabs(t)
+	if !canStartLabs() {
+		return SharedLab(t)
+	}
+	lab := takeIdleLab()
+	if lab == nil {
+		var err error
+		lab, err = openLab()
+		require.NoError(t, err)
+	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Log("the test ran on the lab in", lab.State())
+		}
+		idleLabs.Lock()
+		defer idleLabs.Unlock()
+		idleLabs.labs = append(idleLabs.labs, lab)
+	})
+	return lab
+}
+
+// ParallelOnLabs runs the test beside others, unless they must take turns on the lab of LAB_KUBECONFIG. Call it in a test whose
+// subtests call [ExclusiveLab].
+func ParallelOnLabs(t testing.TB) {
+	t.Helper()
+	skipWithoutLab(t)
+	if test, ok := t.(*testing.T); ok && canStartLabs() {
+		test.Parallel()
+	}
+}
+
+func canStartLabs() bool { return os.Getenv(LabKubeconfigVariable) == "" }
+
+func takeIdleLab() *Lab {
+	idleLabs.Lock()
+	defer idleLabs.Unlock()
+	if len(idleLabs.labs) == 0 {
+		return nil
+	}
+	lab := idleLabs.labs[0]
+	idleLabs.labs = idleLabs.labs[1:]
+	return lab
+}
+
 func openLab() (lab *Lab, err error) {
 	if kubeconfig := os.Getenv(LabKubeconfigVariable); kubeconfig != "" {
 		lab, err = ConnectLab(kubeconfig)

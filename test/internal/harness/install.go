@@ -1,0 +1,29 @@
+package harness
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+)
+
+const webhookConfiguration = "kubevirt-redfish-guard"
+
+// Install applies the directory manifests/base of any release. The lab runs none of its pods.
+func (l *Lab) Install(t testing.TB, manifests string) {
+	t.Helper()
+	// A webhook cannot have both the URL of RouteWebhooks and the Service of the manifest.
+	l.Kubectl(t, "delete", "validatingwebhookconfiguration", webhookConfiguration, "--ignore-not-found")
+	l.Kubectl(t, "apply", "-k", manifests, "--warnings-as-errors")
+	l.Kubectl(t, "wait", "--for=condition=Established", "--timeout", Timeout.String(), "-f", filepath.Join(manifests, "crd"))
+}
+
+// RouteWebhooks points the product's webhooks at address, because the lab has no Service networking.
+func (l *Lab) RouteWebhooks(t testing.TB, address string) {
+	t.Helper()
+	const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/" + webhookConfiguration
+	const patch = `{"webhooks": [{"name": %q, "clientConfig": {"service": null, "url": "https://%s"}}]}`
+	for _, webhook := range l.api.Get(t, path).Body["webhooks"].([]any) {
+		name := webhook.(map[string]any)["name"]
+		l.api.With(strategicMerge).Must(t, "PATCH "+path, Raw(fmt.Sprintf(patch, name, address)))
+	}
+}
