@@ -26,6 +26,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // copier changes a VM as snapshots, clones, backups and GitOps tools do, on the simulator or the lab.
@@ -50,7 +51,7 @@ func newCopier(t *testing.T, b *testVM, cluster *rest.Config) *copier {
 func simulatedCopier(t *testing.T, opts sim.Options, m vmSpec) *copier {
 	t.Helper()
 	b, cluster := newTestVM(t, opts, m)
-	if os.Getenv(binaryVariable) != "" && !testing.Short() {
+	if os.Getenv(harness.BinaryVariable) != "" && !testing.Short() {
 		b.Product = serveBinary(t, cluster)
 		return newCopier(t, b, cluster.RESTConfig())
 	}

@@ -9,9 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // CrashingProduct is a [Product] with crash injection. It crashes once, at a numbered point, and restarts on the next
@@ -52,7 +51,7 @@ func (p *CrashingProduct) start() {
 	c.Unready = true // it may crash before it is ready
 	run.product = Start(p.t, c)
 	p.current = run
-	poll.Until(p.t, func() bool { return run.product.Backend.Ready() || run.crashed.Load() }, waitTimeout, 5*time.Millisecond, "the VM cache did not sync")
+	harness.Eventually(p.t, func() bool { return run.product.Backend.Ready() || run.crashed.Load() }, "the VM cache did not sync")
 }
 
 // Points returns the number of crash points passed so far.
@@ -81,7 +80,7 @@ func (p *CrashingProduct) ensureRunning() *serverRun {
 func (p *CrashingProduct) Do(method, path string, body any) Response {
 	p.t.Helper()
 	var resp Response
-	poll.Until(p.t, func() bool {
+	harness.Eventually(p.t, func() bool {
 		run := p.ensureRunning()
 		ctx, cancel := context.WithCancel(p.t.Context())
 		defer cancel()
@@ -95,7 +94,7 @@ func (p *CrashingProduct) Do(method, path string, body any) Response {
 		var err error
 		resp, err = run.product.try(ctx, Admin, method, path, body)
 		return err == nil && !run.crashed.Load() && resp.Status < http.StatusInternalServerError
-	}, waitTimeout, 5*time.Millisecond, "%s %s: %+v", method, path, &resp)
+	}, "%s %s: %+v", method, path, &resp)
 	return resp
 }
 
@@ -103,10 +102,10 @@ func (p *CrashingProduct) Do(method, path string, body any) Response {
 func (p *CrashingProduct) Becomes(path string, condition func(body map[string]any) bool) {
 	p.t.Helper()
 	var last Response
-	poll.Until(p.t, func() bool {
+	harness.Eventually(p.t, func() bool {
 		last = p.Do(http.MethodGet, path, nil)
 		return last.Status == http.StatusOK && condition(last.Body)
-	}, waitTimeout, 10*time.Millisecond, "last response for %s: %+v", path, &last)
+	}, "last response for %s: %+v", path, &last)
 }
 
 type crashTransport struct {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 //go:embed fleets/odd.yaml
@@ -72,9 +72,9 @@ func (p *Product) SettleOdd(t testing.TB) {
 // waitOemProperty waits for a property of Oem.KubeVirt to have the value.
 func (p *Product) waitOemProperty(t testing.TB, id, member, value string) {
 	t.Helper()
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		oem, _ := p.Get(t, Admin, "/redfish/v1/Systems/"+id)["Oem"].(map[string]any)
 		platform, _ := oem["KubeVirt"].(map[string]any)
 		return platform[member] == value
-	}, waitTimeout, 10*time.Millisecond, "%s of %s does not become %s", member, id, value)
+	}, "%s of %s does not become %s", member, id, value)
 }

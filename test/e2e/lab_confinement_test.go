@@ -71,7 +71,7 @@ const (
 
 func newConfinement(t *testing.T, home string, served, other *Space) *confinement {
 	t.Helper()
-	config := rest.CopyConfig(lab.admin)
+	config := rest.CopyConfig(lab.cluster.Config)
 	config.Impersonate.UserName = "system:serviceaccount:" + home + ":kubevirt-redfish"
 	server, err := dynamic.NewForConfig(config)
 	require.NoError(t, err)

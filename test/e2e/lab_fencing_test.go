@@ -16,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/clientcmd"
 	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // stalledWatch delivers nothing while stalled is set, but stays open.
@@ -76,7 +78,7 @@ func TestLabRunningGuestIsNotOffBehindAnAPIServerWithoutEtcd(t *testing.T) {
 	s := NewSpace(t, ShippedRole)
 	current := s.Serve(t)
 	run := func(command string) string {
-		out, err := labCommand(command, "--state", filepath.Dir(LabKubeconfig(t)))
+		out, err := harness.LabCommand(command, "--state", filepath.Dir(LabKubeconfig(t)))
 		require.NoError(t, err)
 		return out
 	}

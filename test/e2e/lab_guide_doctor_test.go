@@ -39,7 +39,7 @@ func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 func installationProblems(t *testing.T) preflight.Report {
 	t.Helper()
 	var output struct{ Results preflight.Report }
-	doctor := Run(t, nil, "doctor", "--kubeconfig", lab.kubeconfig, "-o", "json")
+	doctor := Run(t, nil, "doctor", "--kubeconfig", lab.cluster.Kubeconfig, "-o", "json")
 	require.Zero(t, doctor.Exit(t), doctor.Out.String())
 	require.NoError(t, json.Unmarshal([]byte(doctor.Out.String()), &output))
 	require.NotEmpty(t, output.Results)

@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
@@ -109,13 +110,12 @@ func newReader(t *testing.T) *reader {
 	require.NoError(t, err)
 	bin := t.TempDir()
 	r := &reader{dir: t.TempDir()}
-	r.env = []string{"PATH=" + bin + ":" + programs + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.kubeconfig}
+	r.env = []string{"PATH=" + bin + ":" + programs + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.cluster.Kubeconfig}
 	manifests, err := filepath.Abs("../../manifests")
 	require.NoError(t, err)
 	require.NoError(t, os.Symlink(manifests, filepath.Join(r.dir, "manifests")))
 
-	product, err := buildBinary()
-	require.NoError(t, err)
+	product := string(harness.Product(t))
 	helmPath, err := helm.Path()
 	require.NoError(t, err)
 	for name, command := range map[string]string{

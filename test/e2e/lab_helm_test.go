@@ -122,7 +122,7 @@ func runHelm(t *testing.T, namespace string, args ...string) string {
 	t.Helper()
 	path, err := helm.Path()
 	require.NoError(t, err)
-	return runProgram(t, path, append(args, "--kubeconfig", lab.kubeconfig, "--namespace", namespace)...)
+	return runProgram(t, path, append(args, "--kubeconfig", lab.cluster.Kubeconfig, "--namespace", namespace)...)
 }
 
 func (r *release) install(t *testing.T) {

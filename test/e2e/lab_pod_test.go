@@ -19,6 +19,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
 )
 
@@ -61,11 +62,7 @@ func (p *localPod) run(t *testing.T) *localPod {
 	t.Helper()
 	p.start(t)
 	eventually(t, p.Pod.Name+" is ready", func() bool {
-		select {
-		case <-p.exited:
-			require.Fail(t, p.Pod.Name+" exited")
-		default:
-		}
+		require.False(t, p.HasExited(), "%s exited", p.Pod.Name)
 		return p.probe(t, p.container.ReadinessProbe) == nil
 	})
 	p.requireProbes(t)
@@ -96,7 +93,7 @@ func rolledOutPod(t *testing.T, namespace, name string) *corev1.Pod {
 
 func (p *localPod) start(t *testing.T) {
 	t.Helper()
-	api, err := url.Parse(lab.admin.Host)
+	api, err := url.Parse(lab.cluster.Config.Host)
 	require.NoError(t, err)
 	env, err := p.Environment(t.Context(), p.container)
 	require.NoError(t, err)
@@ -114,15 +111,14 @@ func (p *localPod) start(t *testing.T) {
 	unshare := []string{"--map-root-user", "--mount", "--uts", "sh", "-ec", enterContainer, "sh", p.Pod.Name, p.writeRoot(t)}
 	command := exec.CommandContext(context.WithoutCancel(t.Context()), "unshare", append(unshare, args...)...)
 	command.Env = env
-	p.Process = startProcess(t, command, args)
+	p.Process = harness.Start(t, command)
 }
 
 // writeRoot returns a directory with the program, the hosts file and the contents of the mounted volumes.
 func (p *localPod) writeRoot(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
-	binary, err := buildBinary()
-	require.NoError(t, err)
+	binary := string(harness.Product(t))
 	runProgram(t, "install", "-D", cmp.Or(p.program, binary), filepath.Join(root, entryPoint))
 	runProgram(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
 	for _, mount := range p.container.VolumeMounts {
@@ -164,7 +160,7 @@ func kubectl(t *testing.T, args ...string) string {
 	t.Helper()
 	programs, err := LabPrograms()
 	require.NoError(t, err)
-	common := []string{"--kubeconfig", lab.kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.kubeconfig), "kubectl")}
+	common := []string{"--kubeconfig", lab.cluster.Kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.cluster.Kubeconfig), "kubectl")}
 	return runProgram(t, filepath.Join(programs, "kubectl"), append(common, args...)...)
 }
 

@@ -14,6 +14,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // systemStatus returns PowerState, Status.State and Status.Health, and the condition messages.
@@ -190,7 +191,7 @@ func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) {
 func TestLabNodeFailureIsReported(t *testing.T) {
 	t.Parallel()
 	s := NewSpace(t, ShippedRole)
-	_, err := s.kube.CoreV1().Nodes().Get(t.Context(), spareNode, metav1.GetOptions{})
+	_, err := s.kube.CoreV1().Nodes().Get(t.Context(), harness.SpareNode, metav1.GetOptions{})
 	if apierrors.IsNotFound(err) {
 		t.Skip("needs a lab with four nodes: lab up --nodes 4")
 	}
@@ -199,9 +200,9 @@ func TestLabNodeFailureIsReported(t *testing.T) {
 	id := s.createVM(t, "node-0", vmSpec{strategy: runAlways, mutate: onSpare})
 	s.waitRunning(t, "node-0")
 	s.waitStatus(t, p, id, "On Enabled OK")
-	require.NoError(t, s.patchNode(t.Context(), spareNode, `{"metadata": {"annotations": {"`+guest.KeyNodeDown+`": "true"}}}`))
+	require.NoError(t, s.patchNode(t.Context(), harness.SpareNode, `{"metadata": {"annotations": {"`+guest.KeyNodeDown+`": "true"}}}`))
 	t.Cleanup(func() { s.restoreSpare(t) })
-	require.Contains(t, s.waitStatus(t, p, id, "On UnavailableOffline Critical"), spareNode)
+	require.Contains(t, s.waitStatus(t, p, id, "On UnavailableOffline Critical"), harness.SpareNode)
 	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "ForceOff").Status)
 	s.waitTerminating(t, "node-0")
 	require.Contains(t, s.waitStatus(t, p, id, "On UnavailableOffline Critical"), "may still run")

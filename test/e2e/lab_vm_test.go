@@ -15,6 +15,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -151,17 +152,17 @@ func (s *Space) triggerGuest(t *testing.T, name, action string) {
 
 func onSpare(vm *virtv1.VirtualMachine) {
 	spec := &vm.Spec.Template.Spec
-	spec.NodeSelector = map[string]string{corev1.LabelHostname: spareNode}
-	spec.Tolerations = []corev1.Toleration{{Key: spareTaint, Operator: corev1.TolerationOpExists}}
+	spec.NodeSelector = map[string]string{corev1.LabelHostname: harness.SpareNode}
+	spec.Tolerations = []corev1.Toleration{{Key: harness.SpareTaint, Operator: corev1.TolerationOpExists}}
 }
 
 // restoreSpare brings the spare node back.
 func (s *Space) restoreSpare(t *testing.T) {
 	t.Helper()
 	ctx := context.WithoutCancel(t.Context())
-	require.NoError(t, s.patchNode(ctx, spareNode, `{"metadata": {"annotations": {"`+guest.KeyNodeDown+`": null}}}`))
-	eventually(t, spareNode+" is back", func() bool {
-		node, err := s.kube.CoreV1().Nodes().Get(ctx, spareNode, metav1.GetOptions{})
+	require.NoError(t, s.patchNode(ctx, harness.SpareNode, `{"metadata": {"annotations": {"`+guest.KeyNodeDown+`": null}}}`))
+	eventually(t, harness.SpareNode+" is back", func() bool {
+		node, err := s.kube.CoreV1().Nodes().Get(ctx, harness.SpareNode, metav1.GetOptions{})
 		require.NoError(t, err)
 		return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
 			return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	authenticationv1 "k8s.io/api/authentication/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,7 +22,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // ClusterRole names the ClusterRole that a server has on the lab.
@@ -94,13 +93,13 @@ func NewSpace(t *testing.T, role ClusterRole) *Space {
 // newEmptySpace is like [NewSpace], but without a service account for the server.
 func newEmptySpace(t *testing.T) *Space {
 	t.Helper()
-	LabKubeconfig(t)
+	sharedLab(t)
 	namespaces := lab.kube.CoreV1().Namespaces()
 	created, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
 	require.NoError(t, err)
 	s := &Space{Lab: lab, Name: created.Name}
 	t.Cleanup(func() {
-		if !s.temporary {
+		if !s.cluster.Temporary {
 			require.NoError(t, namespaces.Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		}
 	})
@@ -134,11 +133,7 @@ func (s *Space) withNamespace(text string) string {
 // login returns a client configuration with a service account token.
 func (s *Space) login(t *testing.T) *rest.Config {
 	t.Helper()
-	request, err := s.kube.CoreV1().ServiceAccounts(s.Name).CreateToken(t.Context(), "kubevirt-redfish", &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
-	require.NoError(t, err)
-	account := rest.AnonymousClientConfig(s.admin)
-	account.BearerToken = request.Status.Token
-	return account
+	return s.cluster.Login(t, s.Name, "kubevirt-redfish")
 }
 
 // waitPermissions waits for RBAC bindings to take effect.
@@ -148,10 +143,10 @@ func (s *Space) waitPermissions(t *testing.T, needed ...authorizationv1.Resource
 	require.NoError(t, err)
 	for _, permission := range needed {
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &permission}}
-		poll.Until(t, func() bool {
+		harness.Eventually(t, func() bool {
 			resp, err := client.AuthorizationV1().SelfSubjectAccessReviews().Create(t.Context(), review, metav1.CreateOptions{})
 			return err == nil && resp.Status.Allowed
-		}, waitTimeout, 50*time.Millisecond, "%s: %s is still denied", permission.Resource, permission.Verb)
+		}, "%s: %s is still denied", permission.Resource, permission.Verb)
 	}
 }
 

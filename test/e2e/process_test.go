@@ -230,7 +230,7 @@ func TestSIGTERMDrainsRequests(t *testing.T) {
 	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
 	require.Equal(t, http.StatusOK, e.Status(t, "/Systems", "operator1", "password-A"))
 	allow, result := e.slowReset(t, server)
-	require.NoError(t, p.command.Process.Signal(syscall.SIGTERM))
+	require.NoError(t, p.Signal(syscall.SIGTERM))
 	poll.Until(t, func() bool { return strings.Contains(p.Log.String(), "draining requests") }, waitTimeout, 10*time.Millisecond)
 	allow()
 	require.Equal(t, 0, p.Exit(t))
@@ -303,11 +303,4 @@ func TestSimulationPrintsABanner(t *testing.T) {
 		waitForOutput(t, p.Out, text)
 	}
 	require.Equal(t, 0, p.Terminate(t))
-}
-
-// The offset of another test process may lead it to the same port before the first one has bound it.
-func TestFreeAddressIsReservedUntilTheTestEnds(t *testing.T) {
-	first := FreeAddress(t)
-	portsUsed.Add(-1)
-	require.NotEqual(t, first, FreeAddress(t))
 }

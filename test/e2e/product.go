@@ -1,14 +1,10 @@
 package e2e
 
 import (
-	"bytes"
 	"context"
 	"crypto/tls"
-	"encoding/json"
 	"fmt"
-	"io"
 	"log/slog"
-	"maps"
 	"net/http"
 	"strconv"
 	"strings"
@@ -24,12 +20,11 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/apptest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // Password is the password of every test user.
@@ -108,7 +103,7 @@ func Start(t testing.TB, c Config) *Product {
 	})
 	t.Cleanup(p.Stop)
 	if !c.Unready {
-		poll.Until(t, p.Backend.Ready, waitTimeout, 5*time.Millisecond, "the VM cache did not sync")
+		harness.Eventually(t, p.Backend.Ready, "the VM cache did not sync")
 	}
 	return p
 }
@@ -145,14 +140,6 @@ func (p *Product) Gofish(t testing.TB, user auth.UserName) *gofish.APIClient {
 // Client returns an HTTP client that accepts the server's certificate.
 func (p *Product) Client() *http.Client { return p.http }
 
-// Response is an HTTP response.
-type Response struct {
-	Status int
-	Header http.Header
-	Body   map[string]any
-	Text   string
-}
-
 // Do sends a request as the user; body is sent as JSON unless it is nil.
 func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body any) Response {
 	t.Helper()
@@ -168,9 +155,7 @@ func (p *Product) try(ctx context.Context, user auth.UserName, method, path stri
 
 // BasicHeader returns the header that authenticates a test user.
 func BasicHeader(user auth.UserName) http.Header {
-	credentials := &http.Request{Header: http.Header{}}
-	credentials.SetBasicAuth(string(user), Password)
-	return credentials.Header
+	return harness.Basic(string(user), Password)
 }
 
 // Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
@@ -183,44 +168,6 @@ func (p *Product) Send(t testing.TB, header http.Header, request string, body an
 
 func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Response, error) {
 	return Client{URL: p.URL, HTTP: p.http}.Send(ctx, header, request, body)
-}
-
-// Client sends Redfish requests to one server.
-type Client struct {
-	URL  string
-	HTTP *http.Client
-}
-
-// Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
-func (c Client) Send(ctx context.Context, header http.Header, request string, body any) (Response, error) {
-	var content io.Reader
-	if body != nil {
-		text, err := json.Marshal(body)
-		if err != nil {
-			return Response{}, err
-		}
-		content = bytes.NewReader(text)
-	}
-	method, path, _ := strings.Cut(request, " ")
-	r, err := http.NewRequestWithContext(ctx, method, c.URL+path, content)
-	if err != nil {
-		return Response{}, err
-	}
-	maps.Copy(r.Header, header)
-	if body != nil {
-		r.Header.Set("Content-Type", "application/json")
-	}
-	response, err := c.HTTP.Do(r)
-	if err != nil {
-		return Response{}, err
-	}
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	a := Response{Status: response.StatusCode, Header: response.Header, Text: string(text)}
-	if err == nil && len(text) > 0 && response.Header.Get("Content-Type") == "application/json" {
-		err = json.Unmarshal(text, &a.Body)
-	}
-	return a, err
 }
 
 // Get reads a resource and requires status 200.
@@ -258,7 +205,7 @@ func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) 
 }
 
 const (
-	waitTimeout = testwait.Timeout
+	waitTimeout = harness.Timeout
 	// cacheWaitTimeout bounds a response's wait for the cache to reflect its write. It is long so that a wait that can
 	// never succeed hits requestDeadline and fails the test. Package kubevirt tests the defaults of both timeouts.
 	cacheWaitTimeout = time.Minute
@@ -269,5 +216,5 @@ const (
 // WaitPower waits until the system reports the power state.
 func (p *Product) WaitPower(t testing.TB, user auth.UserName, id, state string) {
 	t.Helper()
-	poll.Until(t, func() bool { return p.Power(t, user, id) == state }, waitTimeout, 10*time.Millisecond, "%s does not become %s", id, state)
+	harness.Eventually(t, func() bool { return p.Power(t, user, id) == state }, "%s does not become %s", id, state)
 }

@@ -1,17 +1,12 @@
 package e2e
 
 import (
-	"crypto/tls"
-	"net/http"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // replicaConfig exposes a fleet from sim.Generate to [Admin], and allows images on loopback.
@@ -43,27 +38,18 @@ type Replica struct {
 // ReplicaFlags writes a replica's files and returns the flags of the serve command that use them.
 func ReplicaFlags(t testing.TB, cluster *rest.Config) []string {
 	t.Helper()
-	dir := t.TempDir()
-	config, kubeconfig := filepath.Join(dir, "config.yaml"), filepath.Join(dir, "kubeconfig")
-	require.NoError(t, os.WriteFile(config, []byte(replicaConfig), 0o600))
-	require.NoError(t, clientcmd.WriteToFile(clientcmdapi.Config{
-		Clusters:       map[string]*clientcmdapi.Cluster{"test": {Server: cluster.Host, CertificateAuthorityData: cluster.CAData}},
-		AuthInfos:      map[string]*clientcmdapi.AuthInfo{"test": {Token: cluster.BearerToken}},
-		Contexts:       map[string]*clientcmdapi.Context{"test": {Cluster: "test", AuthInfo: "test"}},
-		CurrentContext: "test",
-	}, kubeconfig))
-	return []string{"--config", config, "--kubeconfig", kubeconfig, "--namespace", ReplicaNamespace}
+	return []string{"--config", harness.File(t, replicaConfig), "--kubeconfig", harness.KubeconfigFile(t, cluster), "--namespace", ReplicaNamespace}
 }
 
 // StartReplica starts a replica and waits until it is ready.
 func StartReplica(t testing.TB, cluster *rest.Config) *Replica {
 	t.Helper()
-	profiles := FreeAddress(t)
-	process, endpoint := Serving(t, []string{"LOG_LEVEL=warn", "KUBEVIRT_REDFISH_METRICS_PPROF=" + profiles}, ReplicaFlags(t, cluster)...)
-	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, MaxIdleConnsPerHost: 100}
-	t.Cleanup(transport.CloseIdleConnections)
+	profiles := harness.FreeAddress(t)
+	server := harness.Product(t).Serve(t, []string{"LOG_LEVEL=warn", "KUBEVIRT_REDFISH_METRICS_PPROF=" + profiles}, ReplicaFlags(t, cluster)...)
+	client := server.KeepAlive(t).HTTP
+	client.Timeout = time.Minute
 	return &Replica{
-		Process: process, Metrics: endpoint.Metrics, Profiles: "http://" + profiles,
-		Client: Client{URL: endpoint.URL, HTTP: &http.Client{Transport: transport, Timeout: time.Minute}},
+		Process: server.Process, Metrics: server.Metrics.URL, Profiles: "http://" + profiles,
+		Client: Client{URL: server.URL, HTTP: client},
 	}
 }
