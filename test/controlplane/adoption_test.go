@@ -16,7 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var masters = []string{"master-0", "master-1", "master-2"}
@@ -94,7 +94,7 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, []string{"hand"}, e.pdbNames())
 	require.Equal(t, before, e.instancesOfMasters())
-	e.run(0, "restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", waitTimeout.String())
+	e.run(0, "restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", harness.Timeout.String())
 	require.NotNil(t, e.vmi("master-1").Spec.ReadinessProbe)
 	require.Equal(t, markers.MemberPriorityClass, e.vmi("master-1").Spec.PriorityClassName)
 	for _, members := range []string{"null", "[{name: a}, {name: b}, {name: c}]"} {
@@ -115,7 +115,7 @@ func TestAdoptedMembersKeepTheirIdentityAndDisks(t *testing.T) {
 	p.waitCondition(v1alpha1.Installing, "False", "Installed")
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	e.run(0, append([]string{"adopt", "cp", "-n", e.namespace}, masters...)...)
-	e.consistentlyFor(2*time.Second, "the template waits for a restart", func() bool { return e.vm("master-0").Spec.Template.Spec.ReadinessProbe == nil })
+	harness.Consistently(e, 2*time.Second, func() bool { return e.vm("master-0").Spec.Template.Spec.ReadinessProbe == nil }, "the template waits for a restart")
 	require.Equal(t, before, e.instancesOfMasters())
 
 	p.patchSpec("memory: 5Gi")
@@ -139,7 +139,7 @@ func TestAdoptedMembersKeepTheirIdentityAndDisks(t *testing.T) {
 	require.Equal(t, claims, e.claimUIDs("master-0"))
 
 	old = e.vm("master-0")
-	replace := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, "replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes", "--timeout", waitTimeout.String())
+	replace := e.start("replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes", "--timeout", harness.Timeout.String())
 	startNewVM(old.UID)
 	require.Zero(t, replace.Exit(t))
 	for i, claim := range e.claimUIDs("master-0") {

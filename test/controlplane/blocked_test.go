@@ -16,6 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestBlockingTenantIsReportedSparesItsNeighbourAndCanBeOverriddenForAnUpgrade(t *testing.T) {
@@ -84,21 +86,18 @@ func (e *env) createSharingVMs(guarded bool) {
 
 // fewestReadyDuring returns how many members were ready at worst while the drain ran.
 func (e *env) fewestReadyDuring(drain *kubectl) int {
-	ended := make(chan struct{})
-	go func() { _ = drain.wait(); close(ended) }() // the caller checks the result
-	for fewest := 3; ; time.Sleep(50 * time.Millisecond) {
+	fewest := 3
+	poll.Until(e, func() bool {
 		var vmis kubevirtv1.VirtualMachineInstanceList
 		e.list(&vmis)
 		fewest = min(fewest, len(slices.DeleteFunc(vmis.Items, func(vmi kubevirtv1.VirtualMachineInstance) bool { return upSince(&vmi).IsZero() })))
-		select {
-		case <-ended:
-			return fewest
-		default:
-		}
-	}
+		return drain.HasExited()
+	}, 2*harness.Timeout, 50*time.Millisecond, "the drain ends")
+	return fewest
 }
 
 func TestDrainCheckAgreesWithWhatKubectlDrainThenDoes(t *testing.T) {
+	harness.ParallelOnLabs(t)
 	for _, c := range []struct{ guard, pdb bool }{{false, false}, {true, false}, {false, true}, {true, true}} {
 		t.Run(fmt.Sprintf("guard=%t,pdb=%t", c.guard, c.pdb), func(t *testing.T) {
 			e := newEnv(t)

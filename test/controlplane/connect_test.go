@@ -17,7 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const readerManifest = "../../manifests/examples/target-reader.yaml"
@@ -40,7 +40,7 @@ func newSelfHostedEnv(t *testing.T) *env {
 
 func (e *env) connect(status int, name string, args ...string) string {
 	e.Helper()
-	return e.run(status, append([]string{"connect", name, "-n", e.namespace, "--target-kubeconfig", e.kubeconfig}, args...)...)
+	return e.run(status, append([]string{"connect", name, "-n", e.namespace, "--target-kubeconfig", e.lab.Kubeconfig}, args...)...)
 }
 
 func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
@@ -55,7 +55,7 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 	require.Contains(t, e.connect(1, "cp"), "the Secret cp-target exists and was not created by connect")
 	e.remove(foreign)
 
-	closedPort := "--target-server=https://" + e2e.FreeAddress(t)
+	closedPort := "--target-server=https://" + harness.FreeAddress(t)
 	require.Regexp(t, "target API server is unreachable.*settings were restored", e.connect(1, "cp", closedPort))
 	require.Nil(t, p.object().Spec.Health.Target)
 	require.Empty(t, get[corev1.Secret](e, "cp-target").Name)
@@ -98,7 +98,7 @@ func TestConnectAnnotatesUnmanagedVMs(t *testing.T) {
 		  spec: {runStrategy: Halted, template: {spec: {domain: {devices: {}, memory: {guest: 1Gi}}}}}}`, name)
 	}
 	// The administrator's credentials come from a plugin, and the controller's CA from the target cluster.
-	file, err := clientcmd.LoadFromFile(e.kubeconfig)
+	file, err := clientcmd.LoadFromFile(e.lab.Kubeconfig)
 	require.NoError(t, err)
 	require.NoError(t, clientcmdapi.FlattenConfig(file))
 	current := file.Contexts[file.CurrentContext]
@@ -106,9 +106,9 @@ func TestConnectAnnotatesUnmanagedVMs(t *testing.T) {
 	credential := fmt.Sprintf(`{"apiVersion": "client.authentication.k8s.io/v1", "kind": "ExecCredential", "status": {"token": %q, "clientCertificateData": %q, "clientKeyData": %q}}`,
 		user.Token, user.ClientCertificateData, user.ClientKeyData)
 	file.AuthInfos[current.AuthInfo] = &clientcmdapi.AuthInfo{Exec: &clientcmdapi.ExecConfig{
-		Command: "/bin/cat", Args: []string{e.file(credential)}, APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: clientcmdapi.NeverExecInteractiveMode,
+		Command: "/bin/cat", Args: []string{harness.File(e, credential)}, APIVersion: "client.authentication.k8s.io/v1", InteractiveMode: clientcmdapi.NeverExecInteractiveMode,
 	}}
-	file.Clusters[current.Cluster] = &clientcmdapi.Cluster{Server: e.admin.Host, InsecureSkipTLSVerify: true}
+	file.Clusters[current.Cluster] = &clientcmdapi.Cluster{Server: e.lab.Config.Host, InsecureSkipTLSVerify: true}
 	path := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, clientcmd.WriteToFile(*file, path))
 

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // requireUndisturbed requires that all three launcher pods exist and none is terminating.
@@ -48,7 +49,7 @@ func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
 	e.create(`{apiVersion: v1, kind: Pod, metadata: {name: ordinary}, spec: {nodeName: %s, tolerations: [{key: e2e-spare, operator: Exists}], containers: [{name: a, image: a}]}}`, before.Host)
 	e.patch(e.node(before.Host), "metadata: {annotations: {%s: 'true'}}", guest.KeyNodeDown)
 	e.eventually("a pod with the default tolerations is evicted", func() bool { return get[corev1.Pod](e, "ordinary").DeletionTimestamp != nil })
-	e.consistentlyFor(2*time.Second, "the members stay", func() bool { p.requireUndisturbed(); return true })
+	harness.Consistently(e, 2*time.Second, func() bool { p.requireUndisturbed(); return true }, "the members stay")
 
 	e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"=nodeshutdown:NoExecute").succeeds()
 	defer func() {

@@ -3,8 +3,6 @@ package controlplane
 import (
 	"encoding/json"
 	"fmt"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,7 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // doctor returns the problems other than the broad permissions of manifests/base.
@@ -29,7 +27,7 @@ func (e *env) doctor() preflight.Report {
 // allOfDoctor runs the command with only the permissions of its shipped roles. It returns the results that did not pass.
 func (e *env) allOfDoctor() preflight.Report {
 	e.Helper()
-	p := e2e.Run(e.TB, nil, "doctor", "--kubeconfig", e.kubeconfig, "--as", "doctor", "--strict", "-o", "json")
+	p := harness.Product(e).Start(e, nil, "doctor", "--kubeconfig", e.lab.Kubeconfig, "--as", "doctor", "--strict", "-o", "json")
 	status := p.Exit(e.TB)
 	var output struct{ Results preflight.Report }
 	require.NoError(e, json.Unmarshal([]byte(p.Out.String()), &output), p.Log.String())
@@ -41,18 +39,12 @@ func (e *env) allOfDoctor() preflight.Report {
 // shell runs a script in the root of the checkout, with the lab's kubectl.
 func (e *env) shell(script string) {
 	e.Helper()
-	programs, err := e2e.LabPrograms()
-	require.NoError(e, err)
-	command := exec.CommandContext(e.ctx(), "sh", "-ec", script)
-	command.Dir = "../.."
-	command.Env = append(command.Environ(), "KUBECONFIG="+e.kubeconfig, "PATH="+programs+":"+os.Getenv("PATH"), "KUBECACHEDIR="+filepath.Join(filepath.Dir(e.kubeconfig), "kubectl"))
-	output, err := command.CombinedOutput()
-	require.NoError(e, err, "%s\n%s", script, output)
+	e.lab.Shell(e).In("../..").Run(e, "sh", "-ec", script)
 }
 
 // installForDoctor completes the lab's installation with a configuration, and with a certificate from a real server.
 func (e *env) installForDoctor() {
-	config := e.file(`{server: {tls: {hosts: [redfish.example.com]}}, chassis: [{name: site, namespace: ` + e.namespace + `}],
+	config := harness.File(e, `{server: {tls: {hosts: [redfish.example.com]}}, chassis: [{name: site, namespace: `+e.namespace+`}],
   authentication: {users: [{username: admin, password: "correct horse", chassis: ["*"]}]}}`)
 	e.Cleanup(func() {
 		e.shell(`kubectl delete --ignore-not-found -n kubevirt-redfish secret/kubevirt-redfish-secret secret/kubevirt-redfish-tls ingress/doctor rolebinding/doctor
@@ -68,7 +60,7 @@ kubectl create clusterrolebinding doctor --clusterrole kubevirt-redfish-doctor -
 kubectl create rolebinding doctor -n kubevirt-redfish --role kubevirt-redfish-doctor --user doctor
 kubectl create secret generic kubevirt-redfish-secret -n kubevirt-redfish --from-file=config.yaml=` + config)
 	e.create("{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: a}, spec: {runStrategy: Halted, template: {spec: {domain: {devices: {}, memory: {guest: 1Gi}}}}}}")
-	e2e.Serving(e.TB, nil, "--config", config, "--namespace", markers.Product, "--kubeconfig", e.kubeconfig)
+	harness.Product(e).Serve(e, nil, "--config", config, "--namespace", markers.Product, "--kubeconfig", e.lab.Kubeconfig)
 }
 
 func TestDoctorFindsFaultsAndItsCommandsFixThem(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func (p plane) memberOn(host string) string {
@@ -172,7 +172,7 @@ func TestStatusReportsAnUnreachableGuard(t *testing.T) {
 	maintainer := e.asMaintainer()
 	require.Regexp(t, `3/3 +cp +yes`, maintainer.run(0, "status"))
 	require.Contains(t, maintainer.run(0, "drain", "--check", hosts[0]), "no dry-run eviction was requested")
-	e.routeWebhook(e2e.FreeAddress(t))
+	e.lab.RouteWebhooks(e, harness.FreeAddress(t))
 	e.eventually("status warns", func() bool { return strings.Contains(maintainer.run(0, "status"), "does not reach the eviction guard") })
 	require.Regexp(t, `3/3 +cp +no`, maintainer.run(0, "status"))
 }

@@ -2,10 +2,11 @@ package controlplane
 
 import (
 	"context"
+	"flag"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
+	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -17,8 +18,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
@@ -29,54 +28,54 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+)
+
+// labsPerCore is above 1 because the tests mostly wait. maxLabs limits the memory, of which a lab with its test takes about 2 GB.
+const (
+	labsPerCore = 2
+	maxLabs     = 4
 )
 
 func TestMain(m *testing.M) {
 	ctrllog.SetLogger(logr.Discard())
-	os.Exit(e2e.RunWithLab(m))
+	_ = flag.Set("test.parallel", strconv.Itoa(min(labsPerCore*runtime.GOMAXPROCS(0), maxLabs))) // the command line takes precedence
+	os.Exit(harness.Main(m.Run))
 }
 
 const (
-	// waitTimeout is generous because the lab may share a busy machine.
-	waitTimeout = 3 * time.Minute
-	// spare is the fourth node. It is tainted.
-	spare          = "node-4"
-	toleratesSpare = "placement: {tolerations: [{key: e2e-spare, operator: Exists}]}"
+	spare          = harness.SpareNode
+	toleratesSpare = "placement: {tolerations: [{key: " + harness.SpareTaint + ", operator: Exists}]}"
 )
 
 var hosts = []string{"node-1", "node-2", "node-3"}
 
-// env is one test's environment: the installed manifests, a namespace and a running controller.
+// env is one test's environment: a lab with the installed manifests, a namespace and a running controller.
 type env struct {
 	testing.TB
-	namespace  string
-	kubeconfig string
-	admin      *rest.Config
-	client     client.WithWatch
+	namespace string
+	lab       *harness.Lab
+	client    client.WithWatch
 	// proxy sits between the controller and the API server. guard is the webhook's address.
 	proxy      *apiProxy
 	guard      string
-	controller *e2e.Process
+	controller *harness.Process
 }
 
-var installOnce sync.Once
+// installed has the labs on which the manifests are applied.
+var installed sync.Map
 
 func newEnv(t testing.TB) *env {
 	t.Helper()
-	e := &env{TB: t, kubeconfig: e2e.LabKubeconfig(t)}
-	installOnce.Do(func() {
-		e.kubectl("delete", "-f", "../../manifests/base/controller/webhook.yaml", "--ignore-not-found").succeeds() // a previous run may have rerouted it
-		e.kubectl("apply", "-k", "../../manifests/base", "--warnings-as-errors").succeeds()
-		e.kubectl("apply", "-f", "testdata/neighbours.yaml", "-f", "../../manifests/rbac/maintainer.yaml").succeeds()
-		e.kubectl("wait", "--for=condition=Established", "--timeout=3m", "crd", "--all").succeeds()
-	})
+	e := &env{TB: t, lab: harness.ExclusiveLab(t)}
+	if _, ok := installed.Load(e.lab); !ok {
+		e.lab.Install(t, baseManifests)
+		e.lab.Kubectl(t, "apply", "-f", "testdata/neighbours.yaml", "-f", "../../manifests/rbac/maintainer.yaml")
+		e.lab.Kubectl(t, "wait", "--for=condition=Established", "--timeout=3m", "crd", "--all")
+		installed.Store(e.lab, true)
+	}
 	var err error
-	e.admin, err = clientcmd.BuildConfigFromFlags("", e.kubeconfig)
-	require.NoError(t, err)
-	e.admin.QPS = -1
-	e.client, err = client.NewWithWatch(e.admin, client.Options{Scheme: hosting.Scheme()})
+	e.client, err = client.NewWithWatch(e.lab.Config, client.Options{Scheme: hosting.Scheme()})
 	require.NoError(t, err)
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "site-"}}
 	require.NoError(t, e.client.Create(e.ctx(), namespace))
@@ -85,8 +84,8 @@ func newEnv(t testing.TB) *env {
 	e.create(`{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {name: machines},
 	  spec: {config: '{"cniVersion": "0.3.1", "name": "machines", "type": "bridge", "bridge": "br1"}'}}`)
 	e.proxy = e.newProxy(markers.Product, "kubevirt-redfish-controller")
-	e.guard = e2e.FreeAddress(t)
-	e.routeWebhook(e.guard)
+	e.guard = harness.FreeAddress(t)
+	e.lab.RouteWebhooks(e, e.guard)
 	e.startController()
 	return e
 }
@@ -134,21 +133,14 @@ func (e *env) cleanUp() {
 // eventually polls on the test's goroutine, so that condition may call require.
 func (e *env) eventually(description string, condition func() bool) {
 	e.Helper()
-	poll.Until(e, condition, waitTimeout, 100*time.Millisecond, description)
+	harness.Eventually(e, condition, description)
 }
 
 // consistently requires a condition to hold across the periodic reconciles of control planes and maintenances, which come
 // after 5, 10 and 20 s.
 func (e *env) consistently(description string, condition func() bool) {
 	e.Helper()
-	e.consistentlyFor(22*time.Second, description, condition)
-}
-
-func (e *env) consistentlyFor(duration time.Duration, description string, condition func() bool) {
-	e.Helper()
-	for end := time.Now().Add(duration); time.Now().Before(end); time.Sleep(200 * time.Millisecond) {
-		require.True(e, condition(), description)
-	}
+	harness.Consistently(e, 22*time.Second, condition, description)
 }
 
 func (e *env) json(text string) []byte {
@@ -216,35 +208,34 @@ func (e *env) vmi(name string) *kubevirtv1.VirtualMachineInstance {
 // kubectl is a kubectl process, run as administrator in the test's namespace.
 type kubectl struct {
 	testing.TB
-	output e2e.Log
-	wait   func() error
+	*harness.Process
 }
 
 func (e *env) kubectl(args ...string) *kubectl {
 	e.Helper()
-	programs, err := e2e.LabPrograms()
-	require.NoError(e, err)
-	ctx, cancel := context.WithTimeout(e.ctx(), 2*waitTimeout)
-	common := []string{"--kubeconfig", e.kubeconfig, "--namespace=" + e.namespace, "--cache-dir", filepath.Join(filepath.Dir(e.kubeconfig), "kubectl")}
-	command := exec.CommandContext(ctx, filepath.Join(programs, "kubectl"), append(common, args...)...)
-	k := &kubectl{TB: e.TB, wait: sync.OnceValue(command.Wait)}
-	command.Stdout, command.Stderr = &k.output, &k.output
-	e.Cleanup(func() { cancel(); _ = k.wait() })
-	require.NoError(e, command.Start())
-	return k
+	return &kubectl{e.TB, e.lab.Shell(e).Start(e, harness.Kubectl(e), append([]string{"--namespace=" + e.namespace}, args...)...)}
+}
+
+// fails waits for the exit. A drain may have to wait for others.
+func (k *kubectl) fails() bool {
+	k.Helper()
+	return k.ExitWithin(k.TB, 2*harness.Timeout) != 0
 }
 
 func (k *kubectl) succeeds() string {
 	k.Helper()
-	err := k.wait()
-	require.NoError(k, err, k.output.String())
-	return k.output.String()
+	require.False(k, k.fails(), k.Text())
+	return k.Text()
 }
 
-// run runs a kubevirt-redfish command, requires its exit status and returns stdout and stderr.
+// start starts a kubevirt-redfish command as administrator.
+func (e *env) start(args ...string) *harness.Process {
+	e.Helper()
+	return harness.Product(e).Start(e, []string{"KUBECONFIG=" + e.lab.Kubeconfig}, args...)
+}
+
+// run runs such a command, requires its exit status and returns stdout and stderr.
 func (e *env) run(status int, args ...string) string {
 	e.Helper()
-	p := e2e.Run(e.TB, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
-	require.Equal(e, status, p.Exit(e.TB), "%s%s", p.Out, p.Log)
-	return p.Out.String() + p.Log.String()
+	return e.start(args...).Finish(e, status)
 }

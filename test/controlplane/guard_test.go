@@ -1,14 +1,8 @@
 package controlplane
 
 import (
-	"encoding/base64"
-	"encoding/pem"
-	"fmt"
 	"net/http"
-	"net/http/httptest"
-	"path"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -48,7 +43,7 @@ func (e *env) waitEvictable(member string) {
 
 func (e *env) waitOutput(k *kubectl, text string) {
 	e.Helper()
-	e.eventually("kubectl shows "+text, func() bool { return strings.Contains(k.output.String(), text) })
+	e.eventually("kubectl shows "+text, func() bool { return strings.Contains(k.Text(), text) })
 }
 
 func TestPDBAllowsOneEvictionWhileGuardIsDown(t *testing.T) {
@@ -126,20 +121,7 @@ func TestDrainWaitsForGuestEvenIfPodIsReady(t *testing.T) {
 
 func TestOnlyUnhealthyEtcdMemberCanBeEvicted(t *testing.T) {
 	e := newEnv(t)
-	var etcdMessage atomic.Value
-	etcdMessage.Store("3 members are available")
-	target := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		node := `{"metadata": {"name": "cp-%d"}, "status": {"conditions": [{"type": "Ready", "status": "True"}], "addresses": [{"address": "192.0.2.%[1]d"}]}}`
-		_, _ = fmt.Fprint(w, map[string]string{
-			"nodes":          `{"items": [` + fmt.Sprintf(node, 0) + "," + fmt.Sprintf(node, 1) + "," + fmt.Sprintf(node, 2) + "]}",
-			"cluster":        fmt.Sprintf(`{"metadata": {"name": "cluster"}, "status": {"conditions": [{"type": "EtcdMembersAvailable", "status": "True", "message": %q}]}}`, etcdMessage.Load()),
-			"etcd-endpoints": `{"data": {"a": "192.0.2.0", "b": "192.0.2.1", "c": "192.0.2.2"}}`,
-		}[path.Base(r.URL.Path)])
-	}))
-	t.Cleanup(target.Close)
-	ca := base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: target.Certificate().Raw}))
-	e.create("{apiVersion: v1, kind: Secret, metadata: {name: reader}, stringData: {kubeconfig: %q}}", fmt.Sprintf(`{apiVersion: v1, kind: Config, current-context: c,
-  contexts: [{name: c, context: {cluster: c, user: u}}], users: [{name: u, user: {token: t}}], clusters: [{name: c, cluster: {server: %q, certificate-authority-data: %s}}]}`, target.URL, ca))
+	target := e.startOpenShift()
 	p := e.createHealthyPlane("cp", "health: {target: {secretName: reader, interval: 1s}}")
 
 	p.patchSpec("{replicas: 5, start: false}")
@@ -147,7 +129,7 @@ func TestOnlyUnhealthyEtcdMemberCanBeEvicted(t *testing.T) {
 	p.patchSpec("replicas: 3")
 	e.eventually("members outside etcd are deleted", func() bool { return len(p.object().Status.Members) == 3 })
 
-	etcdMessage.Store("2 of 3 members are available, cp-1 is unhealthy")
+	target.Report(harness.OpenShiftState{UnhealthyEtcd: "cp-1"})
 	p.waitCondition(v1alpha1.Degraded, "True", "MemberUnhealthy")
 	e.waitDenied("cp-0", "member cp-1 of cp is unhealthy: target cluster reports its etcd member as unavailable")
 	e.waitEvictable("cp-1")

@@ -12,14 +12,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 	e := newEnv(t)
-	noChassis := e.file("{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, chassis: ['*']}]}}")
-	_, endpoint := e2e.Serving(t, nil, "--config", noChassis, "--namespace", markers.Product, "--kubeconfig", e.newProxy(markers.Product, markers.Product).kubeconfig)
-	b := bmc{e, endpoint}
+	const noChassis = "{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, chassis: ['*']}]}}"
+	b := e.startBMCWith(noChassis)
 	p := e.createPlane("cp", "{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '"+b.URL+"'}}")
 	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	for i := range 3 {
@@ -99,7 +98,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	}
 
 	// The controller sees the installer of cp-1 start, and nothing else.
-	boot(0, "cp-1", e.isoWith("installer after=0s then=stay"))
+	boot(0, "cp-1", harness.ServeImage(e, "installer after=0s then=stay"))
 	p.waitPhase(1, v1alpha1.MemberInstalling)
 	b.waitSystem("cp-1", `"MayHoldData":false`)
 	e.controller.Kill()
@@ -108,7 +107,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	boot(0, "cp-0", e.iso())
 
 	// The installer of cp-2 is stopped, so its next guest falls through the blank disk to the ISO.
-	boot(0, "cp-2", e.isoWith("live"))
+	boot(0, "cp-2", harness.ServeImage(e, "live"))
 	waitBoot("cp-2", markers.CdDisk)
 	b.reset("cp-2", "ForceOff")
 	e.eventually("the server has seen cp-2 off", func() bool {
@@ -153,11 +152,11 @@ func TestMemberInAnEjectedLiveISOStaysInstalling(t *testing.T) {
 		b.waitStatus(b.login(m.BMCSecretName), m.Name, http.StatusOK)
 		b.waitSystem(m.Name, `"MayHoldData":false`)
 	}
-	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", e.isoWith("live"))
+	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeImage(e, "live"))
 	b.waitSystem("cp-0", `"State":"Started"`)
 	e.eventually("the live system is ready", func() bool { return !upSince(e.vmi("cp-0")).IsZero() })
 	e.run(0, "eject", "cp", "-n", e.namespace, "--insecure", "--force")
 
-	e.consistentlyFor(5*time.Second, "the guard refuses the eviction", func() bool { return e.evict("cp-0", "All") != nil })
+	harness.Consistently(e, 5*time.Second, func() bool { return e.evict("cp-0", "All") != nil }, "the guard refuses the eviction")
 	require.Equal(t, v1alpha1.DataFirstInstallation, p.waitPhase(0, v1alpha1.MemberInstalling).Data)
 }

@@ -55,7 +55,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 	e.waitEvents("CreateMember", "MemberInstalling", "MemberHealthy", "Healthy")
 	require.Empty(t, e.run(0, "lint", "--namespace", e.namespace, "--boot-mode", "UEFI", "--accept", "etcd-health,cpu-overcommit"))
 	require.Regexp(t, `prod +3 +3 +1 +True +Healthy`, e.kubectl("get", "vcp").succeeds())
-	status, _ := b.Do(t, b.login("prod-0-bmc"), "GET "+b.system("prod-1"), "")
+	status := b.system(b.login("prod-0-bmc"), "prod-1").Do(t, "GET", nil).Status
 	require.Contains(t, []int{http.StatusUnauthorized, http.StatusNotFound}, status, "credentials are for one member")
 
 	require.Contains(t, p.waitCondition(v1alpha1.PreflightPassed, "True", "PassedWithWarnings"), "spare")
@@ -247,8 +247,8 @@ func TestCrossNamespaceAndUnlabelledSecretsAreRejected(t *testing.T) {
 	for _, account := range []string{"kubevirt-redfish", "kubevirt-redfish-controller"} {
 		for _, verb := range []string{"list", "watch"} {
 			k := e.kubectl("auth", "can-i", verb, "secrets", "--as", "system:serviceaccount:kubevirt-redfish:"+account)
-			require.Error(t, k.wait())
-			require.Equal(t, "no\n", k.output.String())
+			require.True(t, k.fails())
+			require.Equal(t, "no\n", k.Text())
 		}
 	}
 }

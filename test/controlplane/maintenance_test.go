@@ -16,7 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const noHold = "hold: {until: Elapsed, duration: 0s}"
@@ -83,7 +83,7 @@ func TestThreeHostsAreMaintainedWithNeverLessThanTwoMembers(t *testing.T) {
 	other.waitHealthy()
 	disruptions, otherDisruptions := p.watchDisruptions(), other.watchDisruptions()
 	require.Contains(t, maintainer.run(1, "maintain", "--selector", "a=b"), "no node matches selector a=b")
-	following := e2e.Run(t, nil, append([]string{"maintain", "--kubeconfig", maintainer.kubeconfig, "--follow"}, hosts...)...)
+	following := harness.Product(t).Start(t, nil, append([]string{"maintain", "--kubeconfig", maintainer.kubeconfig, "--follow"}, hosts...)...)
 	for _, host := range hosts {
 		e.eventually(host+" is held", func() bool { return strings.Contains(following.Out.String(), host+" is drained and held") })
 		require.Equal(t, []string{host}, e.cordoned())
@@ -130,13 +130,13 @@ func TestAMaintenanceOutlastsAnOutageOfTheAPIAndAChangeOfLeader(t *testing.T) {
 	e.proxy.down.Store(true)
 	e.proxy.CloseClientConnections()
 	e.run(0, "release")
-	e.consistentlyFor(6*time.Second, "nothing happens when the maintenance retries after 5 s", func() bool { return slices.Equal(e.cordoned(), hosts[:1]) })
+	harness.Consistently(e, 6*time.Second, func() bool { return slices.Equal(e.cordoned(), hosts[:1]) }, "nothing happens when the maintenance retries after 5 s")
 	e.proxy.down.Store(false)
 	m.waitHeld("node-2")
 
 	require.Zero(t, e.controller.Terminate(t))
 	e.eventually("status reports the missing controller", func() bool { return strings.Contains(e.run(0, "status"), "no controller") })
-	leader := e.startReplica(e2e.FreeAddress(t))
+	leader := e.startReplica(harness.FreeAddress(t))
 	e.patch(m.object(), "spec: {hold: {until: Elapsed, duration: 1h}}")
 	m.waitMessage("held for 1h")
 	require.NotContains(t, e.run(0, "status"), "no controller")

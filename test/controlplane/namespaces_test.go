@@ -17,7 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // namespacedRequests are what a limited controller may request only in its listed namespaces. NS is the namespace.
@@ -44,7 +44,7 @@ var namespacedRequests = []string{
 
 // rbacDenies sends a request as the controller, as a dry run. RBAC decides before the body is read, so it has none.
 func (e *env) rbacDenies(request, namespace string) bool {
-	config := rest.CopyConfig(e.admin)
+	config := rest.CopyConfig(e.lab.Config)
 	config.Impersonate.UserName = strings.TrimPrefix(asController, "--as=")
 	method, path, _ := strings.Cut(strings.Replace(request, "NS", namespace, 1), " ")
 	err := kubernetes.NewForConfigOrDie(config).CoreV1().RESTClient().Verb(method).AbsPath(path).Param("dryRun", metav1.DryRunAll).Do(e.ctx()).Error()
@@ -119,5 +119,5 @@ func TestLimitedControllerManagesItsNamespacesAndStillGuardsTheOthers(t *testing
 	require.Zero(t, r.Terminate(t))
 	require.NotContains(t, r.Log.String(), "permissions are missing")
 	require.NotContains(t, e.proxy.forbidden.String(), e.namespace)
-	e.proxy.forbidden = e2e.Log{} // a last reconcile may have crossed the deletion of the RoleBinding
+	e.proxy.forbidden = harness.Log{} // a last reconcile may have crossed the deletion of the RoleBinding
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const controllerRoles = baseManifests + "/controller/rbac.yaml"
@@ -22,16 +22,16 @@ func (e *env) withdrawEvictionLease() (restore func()) {
   {"op": "test", "path": "/rules/3/resourceNames/2", "value": "kubevirt-redfish-evictions"},
   {"op": "remove", "path": "/rules/3/resourceNames/2"}]`).succeeds()
 	e.eventually("the permission is gone", func() bool {
-		return e.kubectl("auth", "can-i", "get", "leases/kubevirt-redfish-evictions", "--namespace", markers.Product, asController).wait() != nil
+		return e.kubectl("auth", "can-i", "get", "leases/kubevirt-redfish-evictions", "--namespace", markers.Product, asController).fails()
 	})
 	return restore
 }
 
-func (e *env) waitReadiness(r replica, status int, text string) {
+func (e *env) waitReadiness(r harness.Server, status int, text string) {
 	e.Helper()
 	e.eventually("/readyz says "+http.StatusText(status)+": "+text, func() bool {
-		got, body := r.get("/readyz")
-		return got == status && strings.Contains(body, text)
+		got := r.Metrics.Try(e, "GET /readyz", nil)
+		return got.Status == status && strings.Contains(got.Text, text)
 	})
 }
 
@@ -46,10 +46,9 @@ func TestControllerStartsOnlyWithItsPermissionsAndStaysInServiceWithout(t *testi
 
 	t.Log("at the start")
 	restore, before := e.withdrawEvictionLease(), leaderLease()
-	r := e.launchReplica(e.guard)
+	r := e.launchReplica(harness.Product(t), e.guard)
 	e.waitReadiness(r, http.StatusServiceUnavailable, missing)
-	status, _ := r.get("/healthz")
-	require.Equal(t, http.StatusOK, status)
+	r.Metrics.Get(t, "/healthz")
 	require.Contains(t, e.run(0, "status"), "does not reach the eviction guard")
 	require.Equal(t, before, leaderLease())
 	restore()
@@ -61,9 +60,9 @@ func TestControllerStartsOnlyWithItsPermissionsAndStaysInServiceWithout(t *testi
 	e.waitDenied("cp-0", "failed to evaluate the eviction")
 	require.Contains(t, e.run(3, "drain", "--check", p.host(0)), "failed to evaluate the eviction")
 	e.waitReadiness(r, http.StatusOK, missing)
-	_, metrics := r.get("/metrics")
+	metrics := r.Metrics.Get(t, "/metrics").Text
 	require.Contains(t, metrics, "\nkubevirt_redfish_controller_missing_permissions 2\n")
 	require.Regexp(t, `\nkubevirt_redfish_guard_failures_total [1-9]`, metrics)
 	require.Zero(t, r.Terminate(t))
-	e.proxy.forbidden = e2e.Log{}
+	e.proxy.forbidden = harness.Log{}
 }

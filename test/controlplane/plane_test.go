@@ -20,7 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // installedSpec describes members that start on their own with an OS on disk.
@@ -117,13 +117,13 @@ func (e *env) evict(member string, dryRun ...string) error {
 	e.list(&pods, client.MatchingLabels{kubevirtv1.CreatedByLabel: string(e.vmi(member).UID)})
 	require.Len(e, pods.Items, 1)
 	eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: pods.Items[0].Name}, DeleteOptions: &metav1.DeleteOptions{DryRun: dryRun}}
-	request := kubernetes.NewForConfigOrDie(e.admin).CoreV1().RESTClient().Post().Namespace(e.namespace).Resource("pods").Name(eviction.Name)
+	request := kubernetes.NewForConfigOrDie(e.lab.Config).CoreV1().RESTClient().Post().Namespace(e.namespace).Resource("pods").Name(eviction.Name)
 	return request.SubResource("eviction").MaxRetries(0).Body(eviction).Do(e.ctx()).Error()
 }
 
 // watchDisruptions fails the test if a member goes down while another is down or still stabilizing. All members must be
 // up when it is called. It shares no code with the controllers. The result logs each member that went down.
-func (p plane) watchDisruptions() *e2e.Log {
+func (p plane) watchDisruptions() *harness.Log {
 	p.Helper()
 	var vmis kubevirtv1.VirtualMachineInstanceList
 	members := client.MatchingLabels{markers.Cluster: p.name}
@@ -136,7 +136,7 @@ func (p plane) watchDisruptions() *e2e.Log {
 	ctx, stop := context.WithCancel(p.ctx())
 	changes, err := p.client.Watch(ctx, &vmis, members, &client.ListOptions{Namespace: p.namespace, Raw: &metav1.ListOptions{ResourceVersion: vmis.ResourceVersion}})
 	require.NoError(p, err)
-	stabilization, disruptions, ended := p.object().Spec.Health.Stabilization.Value(), &e2e.Log{}, make(chan struct{})
+	stabilization, disruptions, ended := p.object().Spec.Health.Stabilization.Value(), &harness.Log{}, make(chan struct{})
 	go func() {
 		defer close(ended)
 		for change := range changes.ResultChan() {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/platform"
 )
 
@@ -22,8 +22,8 @@ func TestPreflightsCommandsFixWhatItReports(t *testing.T) {
 	  developerConfiguration: {featureGates: [HotplugVolumes, Sidecar], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}`))).succeeds()
 	s.createPlane("cp", "{cpu: 2, memory: 4Gi, bmc: {url: '"+s.URL+"'}, placement: {nodeSelector: {kubevirt.io/schedulable: 'true'}}}")
 	preflight := func() string {
-		manifest := s.file(s.manifest("cp", s.kubectl("get", "vcp", "cp", "-o", "jsonpath={.spec}").succeeds()))
-		p := e2e.Run(t, []string{"KUBECONFIG=" + s.kubeconfig}, "preflight", "-f", manifest, "-n", s.namespace)
+		manifest := harness.File(s, s.manifest("cp", s.kubectl("get", "vcp", "cp", "-o", "jsonpath={.spec}").succeeds()))
+		p := s.start("preflight", "-f", manifest, "-n", s.namespace)
 		p.Exit(t)
 		return p.Out.String()
 	}

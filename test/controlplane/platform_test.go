@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/platform"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
@@ -34,6 +34,7 @@ func (s site) forSubtest(t *testing.T) site {
 }
 
 func TestPlatforms(t *testing.T) {
+	harness.ParallelOnLabs(t)
 	for _, profile := range platform.Profiles() {
 		t.Run(profile.Name, func(t *testing.T) {
 			s := newSite(t, profile)
@@ -109,21 +110,23 @@ func (s site) drainOneNode(p plane) {
 func (s site) upgrade(p plane) {
 	disruptions := p.watchDisruptions()
 	for batch := range slices.Chunk(hosts, s.profile.ConcurrentDrains) {
-		drained := make(chan string, len(batch))
 		drains := map[string]*kubectl{}
 		for _, node := range batch {
 			if s.profile.UpgradesByTaint {
 				s.evacuate(node)
 			}
-			drain := s.drain(node)
-			drains[node] = drain
-			go func() { _ = drain.wait(); drained <- node }()
+			drains[node] = s.drain(node)
 		}
-		for range batch {
-			node := <-drained
-			drains[node].succeeds()
-			s.reopen(node)
-		}
+		harness.EventuallyWithin(s, 2*harness.Timeout, func() bool {
+			for node, drain := range drains {
+				if drain.HasExited() {
+					drain.succeeds()
+					s.reopen(node)
+					delete(drains, node)
+				}
+			}
+			return len(drains) == 0
+		}, "the drains end")
 	}
 	p.waitHealthy()
 	for i := range 3 {
@@ -151,7 +154,7 @@ func (s site) replaceMember(p plane) {
 	require.Len(s, old, 3, "root, etcd and EFI state")
 	// A claim from a platform's own restore has no DataVolume whose deletion would take it along.
 	s.kubectl("delete", "datavolume", "cp-0-etcd", "--cascade=orphan").succeeds()
-	replace := e2e.Run(s.TB, []string{"KUBECONFIG=" + s.kubeconfig}, "replace", "cp-0", "-n", s.namespace, "--left-etcd", "--yes", "--insecure", "--iso", s.iso())
+	replace := s.start("replace", "cp-0", "-n", s.namespace, "--left-etcd", "--yes", "--insecure", "--iso", s.iso())
 	s.endHiddenInstallation(p, 0)
 	require.Zero(s, replace.Exit(s.TB), replace.Out.String())
 	p.waitHealthy()

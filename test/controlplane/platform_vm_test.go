@@ -3,7 +3,6 @@ package controlplane
 import (
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"slices"
 	"strings"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -29,7 +29,7 @@ const waitingInstaller = "installer after=0s then=stay"
 
 // vmFlows each install twice: on a blank disk, and then on the used one.
 var vmFlows = map[string]func(plainVM){
-	"url":  func(v plainVM) { v.installTwice(v.isoWith(waitingInstaller)) },
+	"url":  func(v plainVM) { v.installTwice(harness.ServeImage(v, waitingInstaller)) },
 	"file": func(v plainVM) { v.installTwice(iso.File(v.TB, "os.iso", "GUEST-CONTENT "+waitingInstaller)) },
 	"ironic": func(v plainVM) {
 		v.deployAsIronic()
@@ -56,10 +56,7 @@ func (s site) createVM(name string) plainVM {
 
 func (v plainVM) send(route, body string) string {
 	v.Helper()
-	method, path, _ := strings.Cut(route, " ")
-	status, text := v.Do(v.TB, adminLogin, method+" "+v.system(v.name)+path, body)
-	require.Equal(v, 2, status/100, "%s: %d %s", route, status, text)
-	return text
+	return v.system(adminLogin, v.name).Must(v, route, harness.Raw(body)).Text
 }
 
 func (v plainVM) waitFor(text string) {
@@ -81,7 +78,7 @@ func (v plainVM) waitInstalled() {
 
 func (v plainVM) installTwice(image string) {
 	password, _ := adminLogin.Password()
-	boot := []string{"boot", "vm/" + v.name, "-n", v.namespace, "--iso", image, "--bmc-url", v.URL, "--insecure", "-u", "admin", "--password-file", v.file(password)}
+	boot := []string{"boot", "vm/" + v.name, "-n", v.namespace, "--iso", image, "--bmc-url", v.URL, "--insecure", "-u", "admin", "--password-file", harness.File(v, password)}
 	install := func() {
 		v.run(0, boot...)
 		v.waitInstalled()
@@ -99,10 +96,8 @@ func (v plainVM) installTwice(image string) {
 
 // deployAsIronic follows Ironic's direct deploy interface, whose image server has a self-signed certificate.
 func (v plainVM) deployAsIronic() {
-	images := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = w.Write(iso.Image("GUEST-CONTENT " + waitingInstaller))
-	}))
-	v.Cleanup(images.Close)
+	images := harness.NewServer(v, harness.Image(iso.Image("GUEST-CONTENT "+waitingInstaller)))
+	images.StartTLS()
 	const media, override = "POST /VirtualMedia/Cd/Actions/VirtualMedia.", `{"Boot": {"BootSourceOverrideTarget": %q, "BootSourceOverrideEnabled": %q}}`
 	v.send(resetAction, `{"ResetType": "ForceOff"}`)
 	v.waitFor(`"PowerState":"Off"`)

@@ -40,8 +40,8 @@ func TestDrainThatDeletesPodsKeepsQuorum(t *testing.T) {
 	require.NoError(t, e.client.Delete(e.ctx(), pod, client.DryRunAll), "the node is not cordoned")
 
 	drain := e.drainByDeletion(host)
-	require.Error(t, drain.wait())
-	require.Contains(t, drain.output.String(), "counts as an eviction: member cp-2 of cp is off")
+	require.True(t, drain.fails())
+	require.Contains(t, drain.Text(), "counts as an eviction: member cp-2 of cp is off")
 	require.ErrorContains(t, e.client.DeleteAllOf(e.ctx(), pod, client.InNamespace(e.namespace), client.MatchingLabels(pod.Labels)), deniedByGuard)
 	require.Nil(t, e.launcher("cp-0").DeletionTimestamp)
 	for _, user := range []string{
@@ -57,7 +57,7 @@ func TestDrainThatDeletesPodsKeepsQuorum(t *testing.T) {
 	e.drainByDeletion(host).succeeds()
 
 	second := p.host(1)
-	require.Error(t, e.drainByDeletion(second).wait())
+	require.True(t, e.drainByDeletion(second).fails())
 	e.run(0, "override", second, "--control-plane", e.namespace+"/cp", "--reason", "kernel update")
 	e.drainByDeletion(second).succeeds()
 }

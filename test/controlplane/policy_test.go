@@ -45,7 +45,7 @@ func (d denial) matches(err error) bool {
 // dryRunAs returns a client whose writes are server-side dry runs. An empty user is the administrator.
 func (e *env) dryRunAs(user string, groups ...string) client.Client {
 	e.Helper()
-	config := rest.CopyConfig(e.admin)
+	config := rest.CopyConfig(e.lab.Config)
 	config.Impersonate = rest.ImpersonationConfig{UserName: user, Groups: groups}
 	c, err := client.New(config, client.Options{Scheme: hosting.Scheme(), Mapper: e.client.RESTMapper()})
 	require.NoError(e, err)

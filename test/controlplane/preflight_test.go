@@ -11,7 +11,7 @@ import (
 	podresource "k8s.io/component-helpers/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -20,7 +20,7 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 	// Two such members do not fit on one node.
 	const large = "{memory: 80Gi, networks: [{name: machines, networkAttachmentDefinition: machines}], bmc: {url: 'http://127.0.0.1:1'}}"
 	check := func(status int, spec string, flags ...string) string {
-		return e.run(status, append([]string{"preflight", "-n", e.namespace, "-f", e.file(e.manifest("prod", installedSpec, large, spec))}, flags...)...)
+		return e.run(status, append([]string{"preflight", "-n", e.namespace, "-f", harness.File(e, e.manifest("prod", installedSpec, large, spec))}, flags...)...)
 	}
 	e.create("{apiVersion: v1, kind: ResourceQuota, metadata: {name: room}, spec: {hard: {requests.memory: 250Gi, requests.storage: 450Gi}}}")
 	require.Contains(t, check(0, toleratesSpare), "4 domains")
@@ -41,13 +41,13 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 func TestPreflightMeasuresBothClassesUnderLoadAndLeavesNothing(t *testing.T) {
 	e := newEnv(t)
 	e.patch(get[corev1.Namespace](e, e.namespace), "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
-	command := e2e.Run(t, nil, "preflight", "--kubeconfig", e.kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish", "--latency-clusters=2",
-		"-f", e.file(e.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
+	command := harness.Product(t).Start(t, nil, "preflight", "--kubeconfig", e.lab.Kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish", "--latency-clusters=2",
+		"-f", harness.File(e, e.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
 
 	// The test acts as the kubelet. It runs one container's command for real and accepts any result.
 	const fast, slow = `{"writes": 9, "p99Ms": 2}`, `{"writes": 9, "p99Ms": 25}`
-	pods, result := e.runningProbes(true), e.file("")
-	e2e.Run(t, nil, append(pods[0].Spec.Containers[0].Args, "--dir", t.TempDir(), "--size=23000", "--result-file", result)...).Exit(t)
+	pods, result := e.runningProbes(true), harness.File(e, "")
+	harness.Product(t).Start(t, nil, append(pods[0].Spec.Containers[0].Args, "--dir", t.TempDir(), "--size=23000", "--result-file", result)...).Exit(t)
 	measured, err := os.ReadFile(result)
 	require.NoError(t, err)
 	var pvcs corev1.PersistentVolumeClaimList

@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
@@ -40,14 +40,14 @@ func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
 	require.Contains(t, e.run(1, replace...), "etcdctl member remove")
 	replace = append(replace, "--left-etcd")
 	require.Contains(t, e.run(1, replace...), "not confirmed")
-	replace = append(replace, "--yes", "--timeout", waitTimeout.String())
+	replace = append(replace, "--yes", "--timeout", harness.Timeout.String())
 
 	e.interruptAt("deleting the disks", replace...)
 	e.interruptAt("deleting the VM", replace...)
 	require.Contains(t, e.run(0, "status"), "member cp-0 is being replaced")
 	require.Contains(t, e.run(1, "replace", "cp-1", "-n", e.namespace, "--left-etcd", "--yes"), `member "cp-0" is being replaced`)
 	e.interruptAt("inserting the image", replace...)
-	resumed := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, replace...)
+	resumed := e.start(replace...)
 	resumed.Exit(t)
 	require.Regexp(t, "replaced and healthy|already replaced", resumed.Out.String()+resumed.Log.String(), "the controller may end it first")
 	require.Contains(t, e.run(1, replace...), "already replaced")
@@ -74,7 +74,7 @@ func TestReplaceKeepsTheIdentityOfAnAdoptedMember(t *testing.T) {
 	e.run(0, append([]string{"adopt", "cp", "-n", e.namespace}, masters...)...)
 	plane{e, "cp"}.waitHealthy()
 
-	replace := e2e.Run(t, []string{"KUBECONFIG=" + e.kubeconfig}, "replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes")
+	replace := e.start("replace", "master-0", "-n", e.namespace, "--left-etcd", "--yes")
 	t.Cleanup(func() { t.Log(replace.Out, replace.Log) })
 	e.eventually("it waits for an installer", func() bool { return strings.Contains(replace.Out.String(), "should provision it now") })
 	require.False(t, plane{e, "cp"}.object().Status.Members[0].Installed)
@@ -107,7 +107,7 @@ func TestReplaceAgainAfterAnInstallationThatOutlastedTheCommand(t *testing.T) {
 
 // interruptAt kills a command once it has printed the progress.
 func (e *env) interruptAt(progress string, args ...string) {
-	interrupted := e2e.Run(e.TB, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
+	interrupted := e.start(args...)
 	e.Cleanup(func() { e.Log(interrupted.Out, interrupted.Log) })
 	e.eventually(progress, func() bool { return strings.Contains(interrupted.Out.String(), progress) })
 	interrupted.Kill()

@@ -21,7 +21,7 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp")
 	can := func(as string, args ...string) bool {
-		return e.kubectl(append([]string{"auth", "can-i", as}, args...)...).wait() == nil
+		return !e.kubectl(append([]string{"auth", "can-i", as}, args...)...).fails()
 	}
 
 	t.Log("view and admin")
@@ -47,8 +47,8 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 		change := []string{"patch", "vcp", "cp", "--dry-run=server", "--type=merge", "--patch", string(e.json(patch))}
 		e.kubectl(append(change, admin)...).succeeds()
 		k := e.kubectl(append(change, "--as=system:serviceaccount:"+e.namespace+":maintainer")...)
-		require.Error(t, k.wait(), patch)
-		require.Contains(t, k.output.String(), "a maintainer may only request a restart")
+		require.True(t, k.fails(), patch)
+		require.Contains(t, k.Text(), "a maintainer may only request a restart")
 	}
 }
 
@@ -57,7 +57,7 @@ func (e *env) waitPolicyDenies(message string, change ...string) {
 	e.Helper()
 	e.eventually("the policy denies "+strings.Join(change, " "), func() bool {
 		k := e.kubectl(append(change, "--dry-run=server", asController)...)
-		return k.wait() != nil && strings.Contains(k.output.String(), message)
+		return k.fails() && strings.Contains(k.Text(), message)
 	})
 }
 

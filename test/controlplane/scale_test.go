@@ -2,8 +2,6 @@ package controlplane
 
 import (
 	"fmt"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -18,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -78,9 +77,8 @@ func (e *env) createSites() plane {
 		p.waitHealthy()
 	}
 	e.controller.Kill()
-	clone := exec.Command("go", "run", "-C", "../lab", "./cmd/lab", "clone", "--state", filepath.Dir(e.kubeconfig), "--copies", fmt.Sprint(copies))
-	output, err := clone.CombinedOutput()
-	require.NoError(e, err, "%s", output)
+	_, err := harness.LabCommand("clone", "--state", e.lab.State(), "--copies", fmt.Sprint(copies))
+	require.NoError(e, err)
 	e.startController()
 	return planes[0]
 }

@@ -1,7 +1,6 @@
 package controlplane
 
 import (
-	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,8 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const membersRole = "kubevirt-redfish-members"
@@ -21,14 +19,11 @@ const membersRole = "kubevirt-redfish-members"
 // neither account has otherwise.
 func (e *env) allowServerBindings() {
 	e.Helper()
-	program, err := helm.Path()
-	require.NoError(e, err)
-	rendered, err := exec.CommandContext(e.ctx(), program, "template", "../../manifests/chart", "--namespace", markers.Product,
-		"--kube-version=1.30.0", "--set=namespaces={default},image.repository=a", "--show-only=templates/controller/server-binding.yaml").Output()
-	require.NoError(e, err)
-	manifests := e.file(string(rendered) + `
+	rendered := e.lab.Helm(e, "template", "../../manifests/chart", "--namespace", markers.Product,
+		"--kube-version=1.30.0", "--set=namespaces={default},image.repository=a", "--show-only=templates/controller/server-binding.yaml")
+	manifests := harness.File(e, rendered+`
 ---
-{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: ` + membersRole + `},
+{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: `+membersRole+`},
   rules: [{apiGroups: [""], resources: [podtemplates], verbs: [list]}]}`)
 	e.kubectl("apply", "-f", manifests).succeeds()
 	e.Cleanup(func() {
@@ -54,10 +49,10 @@ func TestControllerBindsTheServerBesideControlPlanes(t *testing.T) {
 	e.controller.Kill()
 	e.allowServerBindings()
 	e.requireDenied(e.dryRunAs(controllerUser), e.bindingDenials())
-	e.proxy.forbidden = e2e.Log{}
+	e.proxy.forbidden = harness.Log{}
 	start()
 	e.eventually("the server has the role", func() bool {
-		return e.kubectl("auth", "can-i", "list", "podtemplates", "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish").wait() == nil
+		return !e.kubectl("auth", "can-i", "list", "podtemplates", "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish").fails()
 	})
 	p.waitCondition(v1alpha1.Provisioned, "True", v1alpha1.ReasonProvisioned)
 

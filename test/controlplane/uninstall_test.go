@@ -1,11 +1,9 @@
 package controlplane
 
 import (
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,7 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -25,42 +23,31 @@ const (
 	asController  = "--as=system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller"
 )
 
-func (e *env) startReleasedController(program string) (stop func()) {
-	command := exec.Command(program, "controller", "--kubeconfig", e.proxy.kubeconfig,
-		"--listen", e.guard, "--metrics-listen", e2e.FreeAddress(e.TB), "--leader-elect=false")
-	require.NoError(e, command.Start())
-	stop = sync.OnceFunc(func() { _ = command.Process.Kill(); _ = command.Wait() })
-	e.Cleanup(stop)
-	return stop
-}
-
 // install applies a kustomization and prepares the API proxy and the webhook for a new controller process.
 func (e *env) install(kustomization string) {
 	e.Helper()
-	e.kubectl("delete", "validatingwebhookconfiguration", "kubevirt-redfish-guard", "--ignore-not-found").succeeds() // it was rerouted
-	e.kubectl("apply", "-k", kustomization, "--namespace", markers.Product).succeeds()
-	e.kubectl("wait", "--for=condition=Established", "--timeout=3m", "crd", "--all").succeeds()
+	e.lab.Install(e, kustomization)
 	e.proxy = e.newProxy(markers.Product, "kubevirt-redfish-controller")
-	e.routeWebhook(e.guard)
+	e.lab.RouteWebhooks(e, e.guard)
 	// The admission policy lets the controller create only what looks like a member's Secret.
-	owned := e.file(`{apiVersion: v1, kind: Secret, type: kubernetes.io/basic-auth, stringData: {username: a}, metadata: {
+	owned := harness.File(e, `{apiVersion: v1, kind: Secret, type: kubernetes.io/basic-auth, stringData: {username: a}, metadata: {
   name: owned-bmc, labels: {vcp-cluster: cp, app.kubernetes.io/managed-by: kubevirt-redfish}, ownerReferences: [
   {apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: cp, uid: any, blockOwnerDeletion: true}]}}`)
 	e.eventually("the API server has discovered the CRD for owner references", func() bool {
-		return e.kubectl("create", "-f", owned, "--dry-run=server", asController).wait() == nil
+		return !e.kubectl("create", "-f", owned, "--dry-run=server", asController).fails()
 	})
 }
 
-// uninstall runs kubectl delete -k while the controller runs, as in a cluster, and returns its output and error.
-func (e *env) uninstall(args ...string) (string, error) {
+// uninstall runs kubectl delete -k while the controller runs, as in a cluster.
+func (e *env) uninstall(args ...string) *kubectl {
 	e.Helper()
 	k := e.kubectl(append([]string{"delete", "-k", baseManifests, "--namespace", markers.Product}, args...)...)
-	err := k.wait()
+	k.ExitWithin(e, 2*harness.Timeout)
 	e.controller.Kill()
 	e.proxy.Close()
-	e.proxy.forbidden = e2e.Log{} // it lost its permissions before it stopped
+	e.proxy.forbidden = harness.Log{} // it lost its permissions before it stopped
 	e.eventually("the namespace is deleted", func() bool { return get[corev1.Namespace](e, markers.Product).Name == "" })
-	return k.output.String(), err
+	return k
 }
 
 // dependents returns the PDB, the VMs and the generated Secrets.
@@ -107,13 +94,13 @@ func (p plane) waitManaged() {
 	p.Helper()
 	p.waitOwners("Namespace", "VirtualizedControlPlane")
 	p.eventually("the passwords are published", func() bool {
-		return p.kubectl("get", "secret", "-n", markers.Product, markers.CredentialsSecret).wait() == nil && p.countHashes() == 3
+		return !p.kubectl("get", "secret", "-n", markers.Product, markers.CredentialsSecret).fails() && p.countHashes() == 3
 	})
 	p.waitHealthy()
 }
 
+// The subtests are among the longest, so they do not queue behind the parallel tests.
 func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
-	e2e.LabKubeconfig(t)
 	t.Run("8442723", func(t *testing.T) { upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane") })
 	t.Run("380585e", func(t *testing.T) { upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane") })
 	t.Run("52769e8", func(t *testing.T) { upgradeUninstallAndReinstall(t, "52769e8", "Namespace", "VirtualizedControlPlane") })
@@ -124,18 +111,18 @@ func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
 func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
-	source, program := e2e.BuildRelease(t, commit)
 	e := newEnv(t)
-	t.Cleanup(func() { installOnce = sync.Once{} }) // a failure may leave the product uninstalled
+	source, program := harness.Release(t, commit)
+	t.Cleanup(func() { installed.Delete(e.lab) }) // a failure may leave the product uninstalled
 	e.controller.Kill()
 	e.install(filepath.Join(source, "manifests/base"))
-	stop := e.startReleasedController(program)
+	released := e.launchReplica(program, e.guard, "--leader-elect=false")
 	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")
 	p.waitOwners(owners...)
 	identities, vm := p.identities(), e.vm("cp-0")
 
 	t.Log("upgrade")
-	stop()
+	released.Kill()
 	e.install(baseManifests)
 	e.startController()
 	p.waitManaged()
@@ -151,9 +138,9 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	require.Contains(t, e.kubectl("get", planeCRD, "-o", "jsonpath={.metadata.annotations}").succeeds(), `"helm.sh/resource-policy":"keep"`)
 
 	t.Log("uninstall: the webhook keeps the CRD")
-	output, err := e.uninstall()
-	require.Error(t, err)
-	require.Contains(t, output, "the CRD is kept because VirtualizedControlPlanes exist (1)")
+	refused := e.uninstall()
+	require.True(t, refused.fails())
+	require.Contains(t, refused.Text(), "the CRD is kept because VirtualizedControlPlanes exist (1)")
 	require.Nil(t, p.object().DeletionTimestamp)
 	require.NoError(t, e.evict("cp-0", metav1.DryRunAll), "the PDB must still work")
 	e.kubectl("get", "priorityclass", markers.MemberPriorityClass).succeeds()
@@ -168,8 +155,7 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	e.startController()
 	p.waitOwners("Namespace")
 	e.kubectl("wait", "--for=delete", "--timeout=3m", planeCRD).succeeds()
-	_, err = e.uninstall("--ignore-not-found")
-	require.NoError(t, err)
+	e.uninstall("--ignore-not-found").succeeds()
 
 	t.Log("reinstall and create the control plane again")
 	e.install(baseManifests)

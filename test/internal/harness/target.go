@@ -5,6 +5,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"path"
 	"sync"
 	"sync/atomic"
@@ -45,17 +46,23 @@ func (l *Lab) keepReady(ctx context.Context, node string) {
 	}
 }
 
-// OpenShiftState is what a mock target with the nodes cp-0 to cp-2 reports. The zero value is healthy. Fields about one member
-// describe cp-0.
+// OpenShiftState is what a mock target with the nodes cp-0 to cp-2 reports. The zero value is healthy.
 type OpenShiftState struct {
-	Unauthorized, EtcdDown, Cordoned, NewRevision bool
-	MachineConfigState, BootID                    string
+	Unauthorized, NewRevision bool
+	// UnhealthyEtcd names a node.
+	UnhealthyEtcd string
+	// These describe cp-0.
+	Cordoned                   bool
+	MachineConfigState, BootID string
 }
 
 func (s OpenShiftState) response(name string) string {
 	const node = `{metadata: {name: cp-%d, annotations: {machineconfiguration.openshift.io/state: %q}}, spec: {unschedulable: %t},
   status: {nodeInfo: {bootID: %q}, conditions: [{type: Ready, status: "True"}], addresses: [{address: 192.0.2.%[1]d}]}},`
-	members := map[bool]string{false: "3 members are available", true: "2 of 3 members are available, cp-0 is unhealthy"}[s.EtcdDown]
+	members := "3 members are available"
+	if s.UnhealthyEtcd != "" {
+		members = "2 of 3 members are available, " + s.UnhealthyEtcd + " is unhealthy"
+	}
 	return map[string]string{
 		"nodes": "items: [" + fmt.Sprintf(node, 0, s.MachineConfigState, s.Cordoned, s.BootID) + fmt.Sprintf(node, 1, "", false, "") + fmt.Sprintf(node, 2, "", false, "") + "]",
 		"cluster": fmt.Sprintf(`{metadata: {name: cluster}, status: {conditions: [{type: EtcdMembersAvailable, status: "True", message: %q},
@@ -64,22 +71,37 @@ func (s OpenShiftState) response(name string) string {
 	}[name]
 }
 
-// StartOpenShift starts a mock target cluster. It returns the text of its kubeconfig, and the function that sets its state.
-func StartOpenShift(t testing.TB) (kubeconfig string, report func(OpenShiftState)) {
+// OpenShift is a mock of a target cluster's API server.
+type OpenShift struct {
+	*httptest.Server
+	// Kubeconfig is the text of a kubeconfig.
+	Kubeconfig string
+
+	state atomic.Pointer[OpenShiftState]
+}
+
+// StartOpenShift runs a healthy target until the test ends.
+func StartOpenShift(t testing.TB) *OpenShift {
 	t.Helper()
-	var state atomic.Pointer[OpenShiftState]
-	state.Store(&OpenShiftState{})
-	server := NewServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s := state.Load()
-		if s.Unauthorized {
-			w.WriteHeader(http.StatusUnauthorized)
-			return
-		}
-		body, _ := yaml.YAMLToJSON([]byte(s.response(path.Base(r.URL.Path))))
-		_, _ = w.Write(body)
-	}))
-	server.StartTLS()
-	config := &rest.Config{Host: server.URL, BearerToken: "t"}
-	config.CAData = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	return Kubeconfig(t, config), func(s OpenShiftState) { state.Store(&s) }
+	o := &OpenShift{}
+	o.Report(OpenShiftState{})
+	o.Server = NewServer(t, http.HandlerFunc(o.respond))
+	o.StartTLS()
+	config := &rest.Config{Host: o.URL, BearerToken: "t"}
+	config.CAData = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: o.Certificate().Raw})
+	o.Kubeconfig = Kubeconfig(t, config)
+	return o
+}
+
+// Report changes the state.
+func (o *OpenShift) Report(state OpenShiftState) { o.state.Store(&state) }
+
+func (o *OpenShift) respond(w http.ResponseWriter, r *http.Request) {
+	state := o.state.Load()
+	if state.Unauthorized {
+		w.WriteHeader(http.StatusUnauthorized)
+		return
+	}
+	body, _ := yaml.YAMLToJSON([]byte(state.response(path.Base(r.URL.Path))))
+	_, _ = w.Write(body)
 }

@@ -16,8 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // cluster is the lab, as its administrator sees it.
@@ -33,7 +32,7 @@ type controller func(context.Context, *cluster) error
 const interval = 500 * time.Millisecond
 
 // Apply changes the lab until the test ends. The rules apply only in namespace, but the settings and the default storage
-// class are cluster-wide, so no other test may run meanwhile.
+// class are cluster-wide, so no other test may use the lab meanwhile.
 func (p Profile) Apply(t testing.TB, admin client.Client, namespace string) {
 	t.Helper()
 	c := &cluster{Client: admin, t: t, namespace: namespace}
@@ -46,7 +45,7 @@ func (p Profile) Apply(t testing.TB, admin client.Client, namespace string) {
 	}
 	c.serveUploads()
 	c.serveRules(append(slices.Clone(p.rules), issueUploadToken))
-	poll.Until(t, c.issuesUploadTokens, testwait.Timeout, interval, "the API server calls the webhooks")
+	harness.Eventually(t, c.issuesUploadTokens, "the API server calls the webhooks")
 	for _, pass := range append(slices.Clone(p.controllers), runImporters) {
 		c.start(pass)
 	}
