@@ -12,11 +12,17 @@ MODULES  = . test/lab test/clients/bmclib
 GOFILES  = $$(git ls-files --cached --others --exclude-standard '*.go')
 FUZZTIME ?= 20s
 SEED    ?= 1
-# No cached results: Go's test cache does not see what a subprocess reads. No vet: it would analyze every dependency,
-# and `make lint` runs it.
+FUZZDIRS ?= .
+# Without -trimpath, a checkout at another path is compiled again. It is exported for the builds within tests and scripts.
+override GOFLAGS := $(filter-out -trimpath,$(or $(GOFLAGS),$(shell $(GO) env GOFLAGS))) -trimpath
+export GOFLAGS
+# No vet: it would analyze every dependency, and `make lint` runs it.
 TESTFLAGS = -count=1 -vet=off -timeout 60m
 # GOGC trades memory for CPU time, in the linker as in the tests.
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
+# This uses Go's test cache. test/internal/harness reads TEST_RUN_ID when it starts a subprocess, so such a package always runs.
+# The tests mostly wait, so more of them run at once than a small machine has cores.
+FAST_TEST = TEST_RUN_ID=$$(date +%s).$$$$ GOGC=400 $(GO) test $(filter-out -count=1,$(TESTFLAGS)) -short -p 4 -parallel 8
 # bcrypt's cipher shares no memory between goroutines, and is ten times slower when instrumented.
 RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
@@ -35,46 +41,99 @@ RACING_TESTS = Concurrent|Competing|Replica|Watch
 
 .DEFAULT_GOAL = help
 
+##@ Every day
+
 .PHONY: help
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sort | awk -F ':.*## ' '{printf "  %-20s %s\n", $$1, $$2}'
-
-.PHONY: build
-build: ## build bin/kubevirt-redfish
-	$(GO) build -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish ./cmd/kubevirt-redfish
+	@awk -F ':.*## ' '/^##@/ {printf "%s%s\n", gap, substr($$0, 5); gap = "\n"} /^[a-z-]+:.*## / {printf "  %-21s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: run
 run: build ## build, then serve simulated VMs (stop with Ctrl-C)
 	bin/kubevirt-redfish serve --simulate $(ARGS)
 
-.PHONY: build-full
-build-full: console-libraries ## build bin/kubevirt-redfish-full, whose web UI has noVNC and xterm.js (needs npm)
-	$(GO) build -tags consolelibs -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish-full ./cmd/kubevirt-redfish
-
-.PHONY: run-full
-run-full: build-full ## like run, with noVNC and xterm.js (needs npm)
-	bin/kubevirt-redfish-full serve --simulate $(ARGS)
-
-.PHONY: console-libraries
-console-libraries: ## copy noVNC and xterm.js, as tools/ui pins them, to redfish/ui/lib (needs npm)
-	tools/ui/install.sh
-
-# These tests start no subprocess, so their results can be cached. test/architecture keeps that true.
 .PHONY: check
 check: ## run the fast tests outside test/ that your edits affect; use this while you work
-	GOGC=400 $(GO) test -vet=off -short -p 4 $$($(GO) list -e ./... | grep -v '/kubevirt-redfish/test/')
+	$(FAST_TEST) $$($(GO) list -e ./... | grep -v '/kubevirt-redfish/test/')
 
 .PHONY: test
-test: build ## run the fast tests: unit, simulator, conformance, compatibility (see docs/develop/testing.md)
+test: build ## run all fast tests that your edits can affect; use this before you commit
 	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
-	E2E_BINARY='$(E2E_BINARY)' $(TEST) -short -p 4 $(FAST)
+	E2E_BINARY='$(E2E_BINARY)' $(FAST_TEST) $(FAST)
 
-.PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
+.PHONY: build
+build: ## build bin/kubevirt-redfish
+	$(GO) build -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish ./cmd/kubevirt-redfish
+
+.PHONY: lint
+lint: ## lint all modules except the lab's programs
+	lint=$(call tool,golangci-lint) && for module in $(MODULES) tools; do (cd $$module && "$$lint" run ./...) || exit 1; done
+
+.PHONY: fmt
+fmt: ## format all code
+	@gofmt -l -w $(GOFILES)
+
+.PHONY: generate
+generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the manual's references
+	$(GENERATE) output:crd:dir=manifests/base/crd
+	$(MAKE) manifests
+	$(TEST) ./redfish -run '^TestGoldenResponses$$' -update
+	$(TEST) ./test/docs -run ReferenceIsCurrent -update
+
+.PHONY: verify
+verify: verify-api verify-manifests ## check API compatibility, formatting, module files and generated code
+	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
+	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && tools/tidy.sh $$tmp && diff $$tmp/go.mod go.mod && diff $$tmp/go.sum go.sum
+	@for module in $(filter-out .,$(MODULES)); do $(GO) -C $$module mod tidy -diff || exit 1; done
+	$(GO) mod verify
+	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
+		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
+
+##@ Slower tests without a cluster (docs/develop/testing.md says which a change needs)
 
 .PHONY: test-long
 test-long: ## run all tests that need no lab, at full size
 	$(TEST) $(ALL)
+
+# The life cycle checker has one goroutine.
+.PHONY: race
+race: ## run the fast tests under the race detector
+	$(TEST) $(RACE) -short -parallel 4 -skip '^Test(LifeCycleKeeps|SearchFinds)' $(FAST)
+
+.PHONY: race-product
+race-product: ## like race, but only the packages that serve concurrent requests, without exhaustive tables and schema validation
+	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(CONCURRENT)
+	$(TEST) $(RACE) -short -run '$(RACING_TESTS)' ./kubevirt
+
+.PHONY: race-compile
+race-compile: ## fill the build cache for race-product
+	GOGC=400 $(GO) list $(RACE) -export -test ./kubevirt $(CONCURRENT) >/dev/null
+
+.PHONY: test-chart
+test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
+	HELM=$(HELM) $(TEST) ./test/chart
+
+# Naming the files avoids linking the programs, which the package's other tests scrape.
+.PHONY: test-alerts
+test-alerts: ## test the alerting rules and the dashboard's queries with promtool (downloads it on Debian 12)
+	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
+
+.PHONY: test-clients
+test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)
+	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(TEST) -parallel 10 ./test/clients
+
+.PHONY: fuzz
+fuzz: ## run each fuzz target below FUZZDIRS for FUZZTIME
+	GO=$(GO) tools/fuzz.sh $(FUZZTIME) $(FUZZDIRS)
+
+##@ Tests on the lab
+
+.PHONY: lab
+lab: ## start a lab for manual use and print its KUBECONFIG
+	@kubeconfig=$$($(LAB) up --state $(LAB_DIR)) && echo "export KUBECONFIG=$$kubeconfig"
+
+.PHONY: lab-stop
+lab-stop: ## stop that lab
+	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: test-lab
 test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers test-lab-platforms ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
@@ -103,21 +162,12 @@ test-lab-guides: ## run the commands of the guides and the control plane tutoria
 	test/e2e/isolate.sh env $(TEST) -run ^TestLabTutorial ./test/tutorial
 
 .PHONY: test-lab-controllers
-test-lab-controllers: ## test the controllers on the lab, under the race detector
-	LAB=1 $(TEST) $(RACE) -timeout 120m -skip ^TestPlatforms ./test/controlplane
+test-lab-controllers: ## test the controllers on several labs at once, under the race detector
+	LAB=1 $(TEST) $(RACE) -timeout 120m -skip ^TestPlatforms ./test/controlplane $(ARGS)
 
 .PHONY: test-lab-platforms
 test-lab-platforms: ## run the same flows on the lab with the rules of upstream, OpenShift Virtualization, Harvester and k3s
 	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane
-
-.PHONY: test-clients
-test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool and bmclib (downloads them; needs Debian 12)
-	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(TEST) -parallel 10 ./test/clients
-
-# Naming the files avoids linking the programs, which the package's other tests scrape.
-.PHONY: test-alerts
-test-alerts: ## test the alerting rules and the dashboard's queries with promtool (downloads it on Debian 12)
-	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
 
 .PHONY: test-neighbours
 test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, on the lab (builds or downloads them; needs micromamba)
@@ -134,6 +184,60 @@ test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 .PHONY: test-distro
 test-distro: ## install Debian on a real guest with debian-installer (needs root)
 	LAB_REAL=1 LAB_DISTRO=1 $(TEST) -v -run ^TestDebian ./test/real
+
+##@ Web UI and manual
+
+# Checks of the web UI. They need Node.js 20 or later; test-ui and bench-ui also need Chromium.
+UI_TOOLS = test/ui/node_modules/.package-lock.json
+UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js \
+	../../tools/site/.vitepress/config.js ../../tools/site/.vitepress/theme
+UI_ENV   = KUBEVIRT_REDFISH='$(CURDIR)/bin/kubevirt-redfish' KUBEVIRT_REDFISH_FULL='$(CURDIR)/bin/kubevirt-redfish-full'
+
+SITE_TOOLS = tools/site/node_modules/.package-lock.json
+
+%/node_modules/.package-lock.json: %/package.json %/package-lock.json
+	cd $* && npm ci --ignore-scripts --no-audit --no-fund
+
+.PHONY: run-full
+run-full: build-full ## like run, with noVNC and xterm.js (needs npm)
+	bin/kubevirt-redfish-full serve --simulate $(ARGS)
+
+.PHONY: build-full
+build-full: console-libraries ## build bin/kubevirt-redfish-full, whose web UI has noVNC and xterm.js (needs npm)
+	$(GO) build -tags consolelibs -ldflags '$(LDFLAGS)' -o bin/kubevirt-redfish-full ./cmd/kubevirt-redfish
+
+.PHONY: console-libraries
+console-libraries: ## copy noVNC and xterm.js, as tools/ui pins them, to redfish/ui/lib (needs npm)
+	tools/ui/install.sh
+
+.PHONY: lint-ui
+lint-ui: $(UI_TOOLS) $(SITE_TOOLS) console-libraries ## lint and type-check the web UI, its tests and the site's configuration
+	$(UI_BIOME)
+	test/ui/node_modules/.bin/tsc -p test/ui
+	test/ui/node_modules/.bin/tsc -p tools/site
+
+.PHONY: fmt-ui
+fmt-ui: $(UI_TOOLS) ## format the web UI and its tests
+	$(UI_BIOME) --write
+
+.PHONY: test-ui
+test-ui: $(UI_TOOLS) build build-full ## test the web UI and the consoles in headless Chromium
+	$(UI_ENV) node --test --test-concurrency=2 --test-reporter=spec test/ui/*.test.js
+
+.PHONY: site
+site: $(SITE_TOOLS) ## render the manual to bin/site for the URL path BASE; fails on a broken link (needs npm)
+	$(TEST) -run ^TestLinksResolve test/docs/links_test.go test/docs/page_test.go
+	cd tools/site && node_modules/.bin/vitepress build --base '$(or $(BASE),/)'
+
+.PHONY: site-serve
+site-serve: site ## render the manual and serve it at http://127.0.0.1:4173
+	cd tools/site && node_modules/.bin/vite preview --host 127.0.0.1 --outDir ../../bin/site
+
+.PHONY: screenshots
+screenshots: $(UI_TOOLS) build-full ## take the manual's pictures from the running product
+	$(UI_ENV) node test/ui/screenshots.js docs/images
+
+##@ Soak tests
 
 .PHONY: soak
 soak: soak-lifecycle soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz
@@ -161,35 +265,36 @@ soak-random: ## run the randomized concurrency tests at length, with SEED
 soak-administrator: ## have a random administrator do 100 actions on the lab for each of 20 seeds, starting with SEED
 	LAB=1 $(TEST) -v ./test/administrator -run ^TestRandom -seed $(SEED) -seeds 20 -steps 100 $(ARGS)
 
-.PHONY: lab
-lab: ## start a lab for manual use and print its KUBECONFIG
-	@echo "export KUBECONFIG=$$($(LAB) up --state $(LAB_DIR))"
+##@ Benchmarks
 
-.PHONY: lab-stop
-lab-stop: ## stop that lab
-	$(LAB) down --state $(LAB_DIR)
+.PHONY: bench
+bench: ## measure CPU, memory and API requests against their limits
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
 
-# The life cycle checker has one goroutine.
-.PHONY: race
-race: ## run the fast tests under the race detector
-	$(TEST) $(RACE) -short -parallel 4 -skip '^Test(LifeCycleKeeps|SearchFinds)' $(FAST)
+.PHONY: bench-fence
+bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)
+	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x ./test/clients
 
-.PHONY: race-product
-race-product: ## like race, but only the packages that serve concurrent requests, without exhaustive tables and schema validation
-	REDFISH_SCHEMA_DIR= $(TEST) $(RACE) -short -p 3 -skip '^TestEvery(Resource|Operation|Failure|Reset)' $(CONCURRENT)
-	$(TEST) $(RACE) -short -run '$(RACING_TESTS)' ./kubevirt
+.PHONY: bench-lab
+bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
+	LAB=1 $(GO) test -vet=off -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane
 
-.PHONY: race-compile
-race-compile: ## fill the build cache for race-product
-	GOGC=400 $(GO) list $(RACE) -export -test ./kubevirt $(CONCURRENT) >/dev/null
+# One node is tainted. The heartbeat is virt-handler's, and the grace period outlasts the lab's restart with 3,000 VMs.
+.PHONY: bench-eviction
+bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 nodes, on the lab
+	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
+		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 1m --node-grace 5m) && \
+		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x -v ./test/controlplane
 
-.PHONY: lint
-lint: ## lint all modules except the lab's programs
-	lint=$(call tool,golangci-lint) && for module in $(MODULES) tools; do (cd $$module && "$$lint" run ./...) || exit 1; done
+.PHONY: bench-real
+bench-real: ## measure uploads and ForceOff against curl and KubeVirt, on the real lab (needs root)
+	LAB_REAL=1 $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -v ./test/real
 
-.PHONY: fmt
-fmt: ## format all code
-	@gofmt -l -w $(GOFILES)
+.PHONY: bench-ui
+bench-ui: $(UI_TOOLS) build ## measure the web UI's size, and its list of 10,000 systems, against their limits
+	$(UI_ENV) node test/ui/bench.js
+
+##@ Dependencies and generated files
 
 .PHONY: tidy
 tidy: ## tidy go.mod and go.sum; use this instead of go mod tidy
@@ -203,27 +308,6 @@ GET = $$($(GO) list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Indir
 update: ## update the program's dependencies, or only GET=MODULE@VERSION; use this instead of go get
 	tools/tidy.sh . $(GET)
 
-.PHONY: generate
-generate: ## regenerate CRDs, manifests, deep copy functions, golden responses and the manual's references
-	$(GENERATE) output:crd:dir=manifests/base/crd
-	$(MAKE) manifests
-	$(GO) test ./redfish -count=1 -run '^TestGoldenResponses$$' -update
-	$(GO) test ./test/docs -count=1 -run ReferenceIsCurrent -update
-
-.PHONY: verify
-verify: verify-api verify-manifests ## check API compatibility, formatting, module files and generated code
-	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
-	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && tools/tidy.sh $$tmp && diff $$tmp/go.mod go.mod && diff $$tmp/go.sum go.sum
-	@for module in $(filter-out .,$(MODULES)); do $(GO) -C $$module mod tidy -diff || exit 1; done
-	$(GO) mod verify
-	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
-		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
-
-.PHONY: verify-api
-verify-api: ## check that the exported Go API is compatible with every release
-	$(GO) test -C tools $(TESTFLAGS) ./apicheck
-	$(GO) run -C tools ./apicheck '../test/compat/testdata/*/api.txt' .. ../test/lab
-
 .PHONY: manifests
 manifests: ## render the kustomize manifests from the Helm chart, and copy the CRDs into it
 	manifests/generate.sh $(HELM) manifests
@@ -233,85 +317,14 @@ verify-manifests: ## check that the kustomize manifests agree with the Helm char
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && cp -r manifests $$tmp && manifests/generate.sh $(HELM) $$tmp/manifests && \
 		diff -r $$tmp/manifests manifests
 
-.PHONY: test-chart
-test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
-	HELM=$(HELM) $(TEST) ./test/chart
+.PHONY: verify-api
+verify-api: ## check that the exported Go API is compatible with every release
+	$(GO) test -C tools $(TESTFLAGS) ./apicheck
+	$(GO) run -C tools ./apicheck '../test/compat/testdata/*/api.txt' .. ../test/lab
 
-.PHONY: fuzz
-fuzz: ## run each fuzz target for FUZZTIME
-	GO=$(GO) tools/fuzz.sh $(FUZZTIME)
+##@ Releases
 
-.PHONY: bench
-bench: ## measure CPU, memory and API requests against their limits
-	$(GO) test -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
-
-.PHONY: bench-fence
-bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)
-	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x ./test/clients
-
-.PHONY: bench-lab
-bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
-	LAB=1 $(GO) test -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane
-
-# One node is tainted. The heartbeat is virt-handler's, and the grace period outlasts the lab's restart with 3,000 VMs.
-.PHONY: bench-eviction
-bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 nodes, on the lab
-	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
-		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 1m --node-grace 5m) && \
-		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x -v ./test/controlplane
-
-.PHONY: bench-real
-bench-real: ## measure uploads and ForceOff against curl and KubeVirt, on the real lab (needs root)
-	LAB_REAL=1 $(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -v ./test/real
-
-.PHONY: image
-image: ## build the container image (needs a container engine)
-	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
-
-# Checks of the web UI. They need Node.js 20 or later; test-ui and bench-ui also need Chromium.
-UI_TOOLS = test/ui/node_modules/.package-lock.json
-UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js \
-	../../tools/site/.vitepress/config.js ../../tools/site/.vitepress/theme
-UI_ENV   = KUBEVIRT_REDFISH='$(CURDIR)/bin/kubevirt-redfish' KUBEVIRT_REDFISH_FULL='$(CURDIR)/bin/kubevirt-redfish-full'
-
-SITE_TOOLS = tools/site/node_modules/.package-lock.json
-
-%/node_modules/.package-lock.json: %/package.json %/package-lock.json
-	cd $* && npm ci --ignore-scripts --no-audit --no-fund
-
-.PHONY: lint-ui
-lint-ui: $(UI_TOOLS) $(SITE_TOOLS) console-libraries ## lint and type-check the web UI, its tests and the site's configuration
-	$(UI_BIOME)
-	test/ui/node_modules/.bin/tsc -p test/ui
-	test/ui/node_modules/.bin/tsc -p tools/site
-
-.PHONY: fmt-ui
-fmt-ui: $(UI_TOOLS) ## format the web UI and its tests
-	$(UI_BIOME) --write
-
-.PHONY: test-ui
-test-ui: $(UI_TOOLS) build build-full ## test the web UI and the consoles in headless Chromium
-	$(UI_ENV) node --test --test-concurrency=2 --test-reporter=spec test/ui/*.test.js
-
-.PHONY: bench-ui
-bench-ui: $(UI_TOOLS) build ## measure the web UI's size, and its list of 10,000 systems, against their limits
-	$(UI_ENV) node test/ui/bench.js
-
-# The manual as a site, and its pictures.
-.PHONY: site
-site: $(SITE_TOOLS) ## render the manual to bin/site for the URL path BASE; fails on a broken link (needs npm)
-	$(TEST) -run ^TestLinksResolve test/docs/links_test.go test/docs/page_test.go
-	cd tools/site && node_modules/.bin/vitepress build --base '$(or $(BASE),/)'
-
-.PHONY: site-serve
-site-serve: site ## render the manual and serve it at http://127.0.0.1:4173
-	cd tools/site && node_modules/.bin/vite preview --host 127.0.0.1 --outDir ../../bin/site
-
-.PHONY: screenshots
-screenshots: $(UI_TOOLS) build-full ## take the manual's pictures from the running product
-	$(UI_ENV) node test/ui/screenshots.js docs/images
-
-# Releases. See docs/develop/contributing.md.
+# See docs/develop/contributing.md.
 MODULES  += tools/dist
 PLATFORMS = linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"
@@ -320,6 +333,9 @@ VULNDB   ?= golang.org/x/vulndb@latest
 DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
 	-go $(GO) -govulncheck "$$($(GO) tool -C tools/vuln -n govulncheck)" -vulndb '$(VULNDB)'
 $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
+
+.PHONY: test-full
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
 
 .PHONY: dist
 dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS, IMAGE and VULNDB (needs npm)
@@ -334,6 +350,10 @@ push: PLATFORMS = linux/amd64 linux/arm64
 push: dist ## run dist for Linux and push the image as IMAGE:VERSION (needs no container engine)
 	tmp=$$(mktemp -d) && trap 'rm -r "$$tmp"' EXIT && tar -xf 'dist/kubevirt-redfish_$(VERSION)_oci.tar' -C "$$tmp" && \
 		$(call dist-tool,crane) push "$$tmp" '$(IMAGE):$(VERSION)'
+
+.PHONY: image
+image: ## build the container image (needs a container engine)
+	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
 
 .PHONY: test-dist
 test-dist: ## test make dist, make push, the vulnerability scan, go install and imports from another module

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# fuzz.sh TIME: runs each fuzz target for TIME, and names those that failed.
+# fuzz.sh TIME [DIR...]: runs each fuzz target below the directories for TIME, and names those that failed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 log=$(mktemp)
@@ -11,8 +11,12 @@ only_ran_out_of_time() {
 	grep -qx '    context deadline exceeded' "$log" && ! grep -qE 'Failing input|seed corpus' "$log"
 }
 
+matches=$(grep -roE '^func Fuzz[A-Za-z0-9_]+' --include='*_test.go' "${@:2}" | sed 's/:func /:/' | sort) || {
+	echo "found no fuzz target in ${*:2}" >&2
+	exit 1
+}
 failed=()
-for match in $(grep -roE '^func Fuzz[A-Za-z0-9_]+' --include='*_test.go' . | sed 's/:func /:/' | sort); do
+for match in $matches; do
 	package=${match%/*}
 	target=${match#*:}
 	echo "$package $target"
