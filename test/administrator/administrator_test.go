@@ -10,8 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -20,11 +19,11 @@ var (
 	steps     = flag.Int("steps", 25, "actions per seed")
 	replay    = flag.String("replay", "", "script to run instead of the seeds, as a failure prints it")
 	shrink    = flag.Bool("shrink", false, "after a violation, drop actions while it still occurs; takes minutes")
-	patience  = flag.Duration("patience", testwait.Timeout, "how long a drain may be blocked once the faults have ended")
+	patience  = flag.Duration("patience", harness.Timeout, "how long a drain may be blocked once the faults have ended")
 	manifests = flag.String("manifests", "../../manifests/base", "kustomization to install; set it with E2E_BINARY")
 )
 
-func TestMain(m *testing.M) { os.Exit(e2e.RunWithLab(m)) }
+func TestMain(m *testing.M) { os.Exit(harness.Main(m.Run)) }
 
 func TestRandomAdministratorLosesNeitherDataNorQuorum(t *testing.T) {
 	l := installProduct(t)

@@ -29,7 +29,6 @@ const (
 	kindPDB         = "pdb"
 	kindNode        = "node"
 	kindNamespace   = "ns"
-	kindWebhook     = "webhook"
 	kindSnapshot    = "vmsnapshot"
 	kindRestore     = "vmrestore"
 	kindLease       = "lease"
@@ -47,7 +46,6 @@ var resources = map[string]schema.GroupVersionResource{
 	kindPDB:         {Group: "policy", Version: "v1", Resource: "poddisruptionbudgets"},
 	kindNode:        {Version: "v1", Resource: "nodes"},
 	kindNamespace:   {Version: "v1", Resource: "namespaces"},
-	kindWebhook:     {Group: "admissionregistration.k8s.io", Version: "v1", Resource: "validatingwebhookconfigurations"},
 	kindSnapshot:    {Group: "snapshot.kubevirt.io", Version: "v1beta1", Resource: "virtualmachinesnapshots"},
 	kindRestore:     {Group: "snapshot.kubevirt.io", Version: "v1beta1", Resource: "virtualmachinerestores"},
 	kindLease:       {Group: "coordination.k8s.io", Version: "v1", Resource: "leases"},

@@ -11,7 +11,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // controller is the product's controller, which also serves the guard.
@@ -21,7 +21,7 @@ type controller struct {
 	// standby is true if it has two replicas, which elect a leader.
 	standby bool
 	// replicas is empty while it is stopped. The oldest comes first.
-	replicas []*e2e.Process
+	replicas []*harness.Process
 	// answers is true once the API server has reached one of them.
 	answers bool
 	// rules holds its complete ClusterRole while a permission is withdrawn.
@@ -31,23 +31,23 @@ type controller struct {
 // startController does not wait, because a controller that lacks a permission may never serve.
 func (a *administrator) startController([]string) {
 	for c := &a.controller; len(c.replicas) == 0 || c.standby && len(c.replicas) == 1; {
-		address := e2e.FreeAddress(a.T)
+		address := harness.FreeAddress(a.T)
 		c.service.add(address)
-		c.replicas = append(c.replicas, e2e.Run(a.T, nil, "controller", "--kubeconfig", c.proxy.kubeconfig, fmt.Sprint("--leader-elect=", c.standby),
-			"--listen", address, "--metrics-listen", e2e.FreeAddress(a.T)))
+		replica := harness.Product(a).Listen(a, address, nil, "controller", "--kubeconfig", c.proxy.kubeconfig, fmt.Sprint("--leader-elect=", c.standby))
+		c.replicas = append(c.replicas, replica.Process)
 	}
 }
 
 func (a *administrator) stopController([]string) {
 	for len(a.controller.replicas) > 0 {
-		a.stopOldestReplica((*e2e.Process).Kill)
+		a.stopOldestReplica((*harness.Process).Kill)
 	}
 	// This stands in for the seconds until the Lease of a killed leader expires.
 	a.accepted(a.dynamic.Resource(resources[kindLease]).Namespace(productNamespace).Delete(a.ctx(), controllerAccount, metav1.DeleteOptions{}))
 }
 
 // stopOldestReplica counts the guard as unreachable until it answers again, because the API server may be connected to that replica.
-func (a *administrator) stopOldestReplica(stop func(*e2e.Process)) {
+func (a *administrator) stopOldestReplica(stop func(*harness.Process)) {
 	c := &a.controller
 	a.history.note(func(o *observer) { o.guarded = never })
 	c.service.removeOldest()
@@ -64,7 +64,7 @@ func (a *administrator) restartController([]string) {
 // rollController replaces the oldest replica, as a rolling update does. Another one takes over meanwhile.
 func (a *administrator) rollController([]string) {
 	if len(a.controller.replicas) > 1 {
-		a.stopOldestReplica(func(p *e2e.Process) {
+		a.stopOldestReplica(func(p *harness.Process) {
 			_ = p.Signal(syscall.SIGTERM) // it may have exited
 			p.Exit(a.T)
 		})

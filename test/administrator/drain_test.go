@@ -5,11 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // refusal is why a pod was not evicted from a node.
@@ -52,8 +53,8 @@ func (a *administrator) drainEveryNode() *violation {
 	for _, plane := range planeNames {
 		a.finishBoot(plane)
 	}
-	a.eventually("the guard answers", a.guardAnswers)
-	a.eventually("the maintenances have ended", func() bool { return len(a.list(kindMaintenance, "")) == 0 })
+	harness.Eventually(a, a.guardAnswers, "the guard answers")
+	harness.Eventually(a, func() bool { return len(a.list(kindMaintenance, "")) == 0 }, "the maintenances have ended")
 	a.uncordonAll(nil)
 	for _, node := range nodeNames {
 		if v := a.drainWithRemedies(node); v != nil {
@@ -211,7 +212,7 @@ func (a *administrator) runKubectl(r refusal) bool {
 	if command == nil || confirmCommand.MatchString(command[0]) {
 		return false
 	}
-	output, _ := a.kubectl(a.ctx(), a.kubeconfig, strings.Fields(command[1])...).CombinedOutput() // the next eviction shows whether it worked
+	output := a.tryKubectl(strings.Fields(command[1])...) // the next eviction shows whether it worked
 	a.logf("  %s: %s", command[0], output)
 	return true
 }
@@ -224,15 +225,15 @@ func (a *administrator) replaceWithConsent(r refusal) bool {
 	}
 	a.history.note(func(o *observer) { o.forfeit(r.member) })
 	p := a.start("replace", r.member, "-n", a.namespaces[plane], "--left-etcd", "--yes", "--again", "--timeout", (*patience / 2).String())
-	a.eventually("replace deletes the VM or ends", func() bool {
+	harness.Eventually(a, func() bool {
 		a.skipBackoffs()
-		if exited := p.Signal(syscall.Signal(0)) != nil; exited {
+		if p.HasExited() {
 			a.finish(p)
 			return true
 		}
 		vm := a.history.latest(old.ref)
 		return vm == nil || vm.uid != old.uid
-	})
+	}, "replace deletes the VM or ends")
 	return true
 }
 
@@ -245,7 +246,7 @@ func (a *administrator) overrideRefusal(r refusal) bool {
 
 func (a *administrator) logState() {
 	for _, plane := range planeNames {
-		output, _ := a.kubectl(a.ctx(), a.kubeconfig, "get", "vm,vmi,pod,datavolume,pvc,pdb", "-n", a.namespaces[plane], "--show-labels").CombinedOutput() // only for the log
+		output := a.tryKubectl("get", "vm,vmi,pod,datavolume,pvc,pdb", "-n", a.namespaces[plane], "--show-labels")
 		a.logf("%s", output)
 		if vcp := a.get(memberRef(kindVCP, plane)); vcp != nil {
 			for _, c := range items(vcp.Object, "status.conditions") {

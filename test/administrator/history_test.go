@@ -3,7 +3,6 @@ package administrator
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -15,6 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/tools/cache"
 	watchtools "k8s.io/client-go/tools/watch"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var watchedKinds = []string{kindNode, kindVCP, kindVM, kindVMI, kindPod, kindDataVolume, kindClaim, kindPDB}
@@ -217,13 +218,13 @@ func (h *history) catchUp() revision {
 	for _, kind := range watchedKinds {
 		list, err := h.a.api(kind, "").List(h.a.ctx(), metav1.ListOptions{})
 		require.NoError(h.a, err)
-		h.a.eventually(fmt.Sprint("the watch of ", kind, " catches up"), func() bool { return h.hasSeen(kind, list.Items, revisionOf(list)) })
+		harness.Eventually(h.a, func() bool { return h.hasSeen(kind, list.Items, revisionOf(list)) }, "the watch of %s catches up", kind)
 	}
-	h.a.eventually("the requests end", func() bool {
+	harness.Eventually(h.a, func() bool {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		return !slices.ContainsFunc(h.requests[:requests], func(r request) bool { return !r.ended })
-	})
+	}, "the requests end")
 	return now
 }
 

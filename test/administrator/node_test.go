@@ -1,7 +1,6 @@
 package administrator
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"k8s.io/client-go/util/retry"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // nodesOf returns the nodes of a member or a control plane, or the first node if none has one.
@@ -38,14 +38,9 @@ func (a *administrator) evictMember(args []string) { a.accepted(a.evict(a.podOf(
 
 // drain runs until it has finished or the nodes are uncordoned.
 func (a *administrator) drain(args []string) {
-	ctx, cancel := context.WithCancel(a.Context())
 	node := a.nodesOf(args[0])[0]
-	command := a.kubectl(ctx, a.tools.kubeconfig, "drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--force")
-	require.NoError(a, command.Start())
-	a.drains = append(a.drains, func() {
-		cancel()
-		_ = command.Wait() // it may have been killed
-	})
+	shell := a.Shell(a).With("KUBECONFIG=" + a.tools.kubeconfig)
+	a.drains = append(a.drains, shell.Start(a, harness.Kubectl(a), "drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--force"))
 	// kubectl starts slowly, and the next actions should meet a drain. A maintenance may uncordon the node at any time.
 	for began := time.Now(); time.Since(began) < 3*time.Second && !a.history.latest(ref{kindNode, "", node}).cordoned; {
 		time.Sleep(stepPause / 4)
@@ -53,8 +48,8 @@ func (a *administrator) drain(args []string) {
 }
 
 func (a *administrator) uncordonAll([]string) {
-	for _, end := range a.drains {
-		end()
+	for _, drain := range a.drains {
+		drain.Kill()
 	}
 	a.drains = nil
 	for _, node := range nodeNames {

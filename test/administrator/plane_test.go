@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The two control planes. east always has a VirtualizedControlPlane.
@@ -89,13 +90,13 @@ func (a *administrator) setUp(options []string) {
 			delete(a.specs, west)
 		}
 	}
-	a.eventually("both control planes are installed", func() bool {
+	harness.Eventually(a, func() bool {
 		for _, plane := range planeNames {
 			a.applyMissing(plane)
 			a.powerOn(plane)
 		}
 		return a.guardAnswers() && a.history.installations() == a.specs[east].replicas+3
-	})
+	}, "both control planes are installed")
 	a.slowness = min(max(int(time.Since(a.began)/idleSetUp), 1), 4)
 }
 

@@ -3,21 +3,16 @@ package administrator
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"io"
-	"log"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
 	"regexp"
 	"time"
 
-	"github.com/stretchr/testify/require"
-	authenticationv1 "k8s.io/api/authentication/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // proxy forwards requests to the API server as one user, and records those that can take a member down.
@@ -28,27 +23,13 @@ type proxy struct {
 	transport  http.RoundTripper
 }
 
-func (a *administrator) login(account string) *rest.Config {
-	token, err := a.kube.CoreV1().ServiceAccounts(productNamespace).CreateToken(a.ctx(), account, &authenticationv1.TokenRequest{}, metav1.CreateOptions{})
-	require.NoError(a, err)
-	config := rest.AnonymousClientConfig(a.config)
-	config.BearerToken = token.Status.Token
-	return config
-}
-
 func (a *administrator) newProxy(user *rest.Config) *proxy {
-	transport, err := rest.TransportFor(user)
-	require.NoError(a, err)
-	api, err := url.Parse(user.Host)
-	require.NoError(a, err)
-	p := &proxy{history: a.history, transport: transport}
-	server := httptest.NewServer(&httputil.ReverseProxy{
-		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(api) }, Transport: p, ErrorLog: log.New(io.Discard, "", 0),
-	})
-	a.Cleanup(server.Close)
-	p.client = kubernetes.NewForConfigOrDie(&rest.Config{Host: server.URL, QPS: -1})
-	p.kubeconfig = a.file(fmt.Sprintf(
-		"{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: %q}}]}", server.URL))
+	forwarder := harness.APIProxy(a, user)
+	p := &proxy{history: a.history, transport: forwarder.Transport}
+	forwarder.Transport = p
+	config := &rest.Config{Host: harness.Serve(a, forwarder).URL, QPS: -1}
+	p.client = kubernetes.NewForConfigOrDie(config)
+	p.kubeconfig = harness.KubeconfigFile(a, config)
 	return p
 }
 

@@ -8,6 +8,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // veleroOrder is Velero's default: the kinds that it knows, then the others alphabetically.
@@ -82,9 +84,9 @@ func unbind(claim *manifest) {
 func (a *administrator) wipe(planes []string, kinds ...string) {
 	for _, plane := range planes {
 		a.patch(memberRef(kindVCP, plane), "spec: {deletionProtection: false}")
-		a.eventually("the vcp is deleted", func() bool { return !a.removeByForce(memberRef(kindVCP, plane)) })
+		harness.Eventually(a, func() bool { return !a.removeByForce(memberRef(kindVCP, plane)) }, "the vcp is deleted")
 	}
-	a.eventually("the objects are deleted", func() bool {
+	harness.Eventually(a, func() bool {
 		left := 0
 		for _, kind := range slices.Concat([]string{kindRestore, kindSnapshot, kindVM, kindVMI, kindPod}, kinds) {
 			for _, plane := range planes {
@@ -92,7 +94,7 @@ func (a *administrator) wipe(planes []string, kinds ...string) {
 			}
 		}
 		return left == 0
-	})
+	}, "the objects are deleted")
 }
 
 // removeByForce reports whether the object existed.
