@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	authorizationv1 "k8s.io/api/authorization/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // followRecipe commits the directory site/machines, and applies the manual's example with the command that it gives.
@@ -19,7 +21,7 @@ func (a *argoCD) followRecipe() {
 	a.commit()
 	a.write(example, a.replace(a.read(example), "https://git.example.com/site.git", a.repoURL))
 	recipe := a.between(a.read("docs/guides/gitops.md"), "\n## Argo CD\n", "\n## ")
-	a.run("sh", "-ec", a.between(recipe, "```sh\n", "```"))
+	a.shell.Run(a, "sh", "-ec", a.between(recipe, "```sh\n", "```"))
 	a.waitSynced()
 }
 
@@ -55,7 +57,7 @@ func TestArgoCDUndoesNoneOf100ChangesDuringSyncsOfOtherObjects(t *testing.T) {
 	a := newCluster(t).startArgoCD("machines")
 	b := a.install("cp1", "")
 	gate := a.newSyncGate()
-	changes := everyWrite(a.serveImage())
+	changes := everyWrite(harness.ServeImage(t, "os"))
 	names := make([]string, 100/len(changes))
 	for i := range names {
 		names[i] = fmt.Sprint("node-", i)
@@ -98,7 +100,7 @@ func TestArgoCDSyncsAChangedVMAndKeepsItsBMCSettings(t *testing.T) {
 	a.followRecipe()
 	b.waitFor("cp1.node-1", "{.PowerState}", "On")
 
-	for i, c := range everyWrite(a.serveImage()) {
+	for i, c := range everyWrite(harness.ServeImage(t, "os")) {
 		t.Log(c.method, c.path, c.body)
 		b.send(c.method, "cp1.node-1"+c.path, c.body)
 		a.waitFor(vm, c.field, c.want)
@@ -163,14 +165,14 @@ spec:
 func TestArgoCDNarrowsTheServerWhenTheLastNamespaceIsRemoved(t *testing.T) {
 	c := newCluster(t)
 	t.Cleanup(func() { // after Argo CD has stopped
-		c.run("bash", "-euo", "pipefail", "-c", "helm template site/chart -n "+product+" --kube-version 1.30.0 -f site/values.yaml | kubectl delete --ignore-not-found --wait=false -f -")
+		c.shell.Run(c, "bash", "-euo", "pipefail", "-c", "helm template site/chart -n "+product+" --kube-version 1.30.0 -f site/values.yaml | kubectl delete --ignore-not-found --wait=false -f -")
 	})
 	a := c.startArgoCD(product)
 	for _, namespace := range []string{product, "tenant", "planes"} {
 		a.createNamespace(namespace)
 	}
 	const values = labValues + "console: {enabled: true, kubevirtNamespace: kubevirt}\n"
-	require.NoError(t, os.CopyFS(filepath.Join(a.dir, "site/chart"), os.DirFS(a.checkout("manifests/chart"))))
+	require.NoError(t, os.CopyFS(filepath.Join(a.shell.Dir, "site/chart"), os.DirFS(a.checkout("manifests/chart"))))
 	a.write("site/values.yaml", values+"namespaces: [tenant]")
 	a.commit()
 	a.apply("argocd", fmt.Sprintf(chartApplication, a.repoURL))
@@ -188,7 +190,7 @@ func TestArgoCDNarrowsTheServerWhenTheLastNamespaceIsRemoved(t *testing.T) {
 	require.False(t, a.serverMay(patchVMs("kube-system")))
 	require.False(t, a.serverMay(patchVMs("tenant")))
 	require.True(t, a.serverMay(authorizationv1.ResourceAttributes{Namespace: "kubevirt", Verb: "list", Resource: "pods"}), "for consoles")
-	require.Equal(t, b.login, a.login(product, product+"-admin"))
+	require.Equal(t, b.client.Header, a.login(product, product+"-admin"))
 
 	t.Log("members need no entry in namespaces")
 	a.apply("planes", a.read(planeExample))

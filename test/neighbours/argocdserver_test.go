@@ -6,12 +6,13 @@ import (
 	"encoding/pem"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"path/filepath"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admission/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const argoSettings = `
@@ -46,7 +47,7 @@ func (c *cluster) startArgoCD(application string) *argoCD {
 	c.applyCRDs(crds+"application-crd.yaml", crds+"appproject-crd.yaml")
 	c.createNamespace("argocd")
 	c.apply("argocd", argoSettings)
-	c.run("git", "init", "--initial-branch=main", "site")
+	c.shell.Run(c, "git", "init", "--initial-branch=main", "site")
 
 	const redis, repoServer = "127.0.0.1:6379", "127.0.0.1:8081" // their default ports
 	env := []string{"ARGOCD_FAKE_IN_CLUSTER=true", "ARGOCD_GPG_ENABLED=false", "ARGOCD_ASK_PASS_SOCK=askpass.sock", "REDIS_SERVER=" + redis}
@@ -55,14 +56,14 @@ func (c *cluster) startArgoCD(application string) *argoCD {
 	c.start(env, "argocd", "argocd-repo-server", "--loglevel=warn")
 	c.waitListening(repoServer)
 	c.start(env, "argocd", "argocd-application-controller", "-n", "argocd", "--repo-server", repoServer, "--persist-resource-health")
-	return &argoCD{c, namespaced("argoproj.io/v1alpha1", "applications", "argocd", application), "file://" + filepath.Join(c.dir, "site")}
+	return &argoCD{c, namespaced("argoproj.io/v1alpha1", "applications", "argocd", application), "file://" + filepath.Join(c.shell.Dir, "site")}
 }
 
 // commit tells Argo CD of the new revision, as a Git webhook would.
 func (a *argoCD) commit() {
 	a.Helper()
-	a.run("git", "-C", "site", "add", ".")
-	a.run("git", "-C", "site", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-m", "Change")
+	a.shell.Run(a, "git", "-C", "site", "add", ".")
+	a.shell.Run(a, "git", "-C", "site", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "-m", "Change")
 	a.refresh()
 }
 
@@ -79,7 +80,7 @@ func (a *argoCD) refresh() {
 // waitSynced waits until a sync of the last commit has succeeded and left no difference.
 func (a *argoCD) waitSynced() {
 	a.Helper()
-	head := a.run("git", "-C", "site", "rev-parse", "HEAD")
+	head := a.shell.Run(a, "git", "-C", "site", "rev-parse", "HEAD")
 	a.waitFor(a.application, "{.status.operationState.syncResult.revision} {.status.operationState.phase}", head+" Succeeded")
 	a.refresh()
 	a.waitFor(a.application, "{.status.sync.revision} {.status.sync.status}", head+" Synced")
@@ -110,8 +111,8 @@ type syncGate struct {
 func (a *argoCD) newSyncGate() *syncGate {
 	a.Helper()
 	g := &syncGate{argoCD: a, reached: make(chan struct{}), opened: make(chan struct{})}
-	server := httptest.NewTLSServer(g)
-	a.Cleanup(server.Close)
+	server := harness.NewServer(a, g)
+	server.StartTLS()
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	a.apply("default", fmt.Sprintf(gateWebhook, server.URL, base64.StdEncoding.EncodeToString(ca)))
 	a.Cleanup(func() { a.kubectl("delete", "validatingwebhookconfiguration", "sync-gate") })
@@ -151,7 +152,7 @@ func (g *syncGate) await(step <-chan struct{}, failure string) {
 	g.Helper()
 	select {
 	case <-step:
-	case <-time.After(waitTimeout):
+	case <-time.After(harness.Timeout):
 		require.FailNow(g, failure, g.field(g.application, "{.status}"))
 	}
 }

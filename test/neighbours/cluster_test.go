@@ -5,33 +5,27 @@ import (
 	"fmt"
 	"os"
 	"path"
+	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/util/jsonpath"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-const (
-	waitTimeout  = 3 * time.Minute
-	pollInterval = 250 * time.Millisecond
-)
-
-func TestMain(m *testing.M) { os.Exit(e2e.RunWithLab(m)) }
+func TestMain(m *testing.M) { os.Exit(harness.Main(m.Run)) }
 
 // cluster is one test's access to the lab, as its administrator.
 type cluster struct {
 	*testing.T
 	api *kubernetes.Clientset
-	// dir is the home and the working directory of every program.
-	dir string
+	lab *harness.Lab
+	// shell runs every program, in one directory that is also its home.
+	shell harness.Shell
 }
 
 func newCluster(t *testing.T) *cluster {
@@ -40,28 +34,20 @@ func newCluster(t *testing.T) *cluster {
 	if neighbours == "" || os.Getenv("LAB_ISOLATED") == "" {
 		t.Skip("needs the programs and its own network namespace: make test-neighbours")
 	}
-	config, err := clientcmd.BuildConfigFromFlags("", e2e.LabKubeconfig(t))
-	require.NoError(t, err)
-	config.QPS = -1
-	c := &cluster{T: t, api: kubernetes.NewForConfigOrDie(config), dir: t.TempDir()}
-
-	programs, err := e2e.LabPrograms()
-	require.NoError(t, err)
-	t.Setenv("PATH", programs+":"+neighbours+":"+os.Getenv("PATH"))
-
-	// The lab's tests share a role that has the name of the chart's.
-	c.kubectl("delete", "clusterrole", string(e2e.ShippedRole), "--ignore-not-found")
-	return c
+	lab := harness.SharedLab(t)
+	// A program's name is looked up in the test's own PATH.
+	t.Setenv("PATH", filepath.Dir(harness.Kubectl(t))+":"+neighbours+":"+os.Getenv("PATH"))
+	return &cluster{T: t, api: kubernetes.NewForConfigOrDie(lab.Config), lab: lab, shell: harness.Isolated(t, "KUBECONFIG="+lab.Kubeconfig)}
 }
 
 func (c *cluster) kubectl(args ...string) string {
 	c.Helper()
-	return c.run("kubectl", args...)
+	return c.shell.Run(c, "kubectl", args...)
 }
 
 func (c *cluster) apply(namespace, manifest string) {
 	c.Helper()
-	c.kubectl("apply", "--server-side", "-n", namespace, "-f", c.write("manifest.yaml", manifest))
+	c.kubectl("apply", "--server-side", "-n", namespace, "-f", harness.File(c, manifest))
 }
 
 func (c *cluster) applyCRDs(paths ...string) {
@@ -118,7 +104,7 @@ func (c *cluster) waitFor(o object, template, want string) {
 	state := lazy(func() string {
 		return fmt.Sprintf("%q, with the status %s", c.field(o, template), c.field(o, "{.status}"))
 	})
-	poll.Until(c, func() bool { return c.field(o, template) == want }, waitTimeout, pollInterval, "%s %s: want %q, have %s", o, template, want, state)
+	harness.Eventually(c, func() bool { return c.field(o, template) == want }, "%s %s: want %q, have %s", o, template, want, state)
 }
 
 // lazy is a part of a failure message that is computed only if it is printed.

@@ -2,10 +2,7 @@ package neighbours
 
 import (
 	"bytes"
-	"io"
 	"net/http"
-	"net/http/httptest"
-	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,12 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const (
@@ -39,9 +33,9 @@ func (c *cluster) install(namespace, values string) *bmc {
 	c.Helper()
 	c.createNamespace(namespace)
 	c.createNamespace(product)
-	c.Cleanup(func() { c.run("helm", "uninstall", product, "-n", product, "--ignore-not-found") })
-	c.run("helm", "install", product, c.checkout("manifests/chart"), "-n", product, "--take-ownership", // of the CRDs, which stay
-		"--set", "namespaces={"+namespace+"}", "-f", c.write("lab.yaml", labValues), "-f", c.write("values.yaml", values))
+	c.Cleanup(func() { c.shell.Run(c, "helm", "uninstall", product, "-n", product, "--ignore-not-found") })
+	c.shell.Run(c, "helm", "install", product, c.checkout("manifests/chart"), "-n", product, "--take-ownership", // of the CRDs, which stay
+		"--set", "namespaces={"+namespace+"}", "-f", harness.File(c, labValues), "-f", harness.File(c, values))
 	return c.runServer()
 }
 
@@ -49,7 +43,7 @@ func (c *cluster) install(namespace, values string) *bmc {
 func (c *cluster) runServer() *bmc {
 	c.Helper()
 	c.runDeployment(product, ":8443")
-	return &bmc{c, e2e.Endpoint{URL: "https://127.0.0.1:8443"}, c.login(product, product+"-admin")}
+	return &bmc{c, harness.Client{URL: "https://127.0.0.1:8443", Header: c.login(product, product+"-admin")}}
 }
 
 // runController serves the guard on its cluster IP, which on the lab is a loopback address.
@@ -73,13 +67,11 @@ func (c *cluster) runDeployment(name, listen string) {
 	for i := range env {
 		env[i] = strings.ReplaceAll(env[i], "/app/", root+"/app/")
 	}
-	metrics := e2e.FreeAddress(c)
-	flags := []string{"--kubeconfig", c.kubeconfigOf(pod.Pod.Spec.ServiceAccountName), "-n", product, "--listen", listen, "--metrics-listen", metrics}
-	e2e.Run(c, env, slices.Concat(container.Args, flags)...)
-	poll.Until(c, func() bool {
-		response, err := http.Get("http://" + metrics + "/readyz")
-		return err == nil && response.Body.Close() == nil && response.StatusCode == http.StatusOK
-	}, waitTimeout, pollInterval, "%s is not ready", name)
+	metrics := harness.FreeAddress(c)
+	kubeconfig := harness.KubeconfigFile(c, c.lab.Login(c, product, pod.Pod.Spec.ServiceAccountName))
+	flags := []string{"--kubeconfig", kubeconfig, "-n", product, "--listen", listen, "--metrics-listen", metrics}
+	process := harness.Product(c).Start(c, env, slices.Concat(container.Args, flags)...)
+	harness.Server{Process: process, Metrics: harness.Client{URL: "http://" + metrics}}.WaitReady(c)
 }
 
 // writeVolumes returns a directory that stands for the container's root. Paths in the files lead into it.
@@ -99,17 +91,6 @@ func (c *cluster) writeVolumes(pod podspec.Resolver) string {
 	return root
 }
 
-func (c *cluster) kubeconfigOf(serviceAccount string) string {
-	c.Helper()
-	config, err := clientcmd.LoadFromFile(e2e.LabKubeconfig(c))
-	require.NoError(c, err)
-	user := config.Contexts[config.CurrentContext].AuthInfo
-	config.AuthInfos[user] = &clientcmdapi.AuthInfo{Token: c.kubectl("create", "token", serviceAccount, "-n", product)}
-	text, err := clientcmd.Write(*config)
-	require.NoError(c, err)
-	return c.write(serviceAccount+".kubeconfig", string(text))
-}
-
 func (c *cluster) secret(namespace, name string) map[string][]byte {
 	c.Helper()
 	secret, err := c.api.CoreV1().Secrets(namespace).Get(c.Context(), name, metav1.GetOptions{})
@@ -117,43 +98,31 @@ func (c *cluster) secret(namespace, name string) map[string][]byte {
 	return secret.Data
 }
 
-func (c *cluster) login(namespace, secret string) *url.Userinfo {
+func (c *cluster) login(namespace, secret string) http.Header {
 	c.Helper()
 	data := c.secret(namespace, secret)
-	return url.UserPassword(string(data["username"]), string(data["password"]))
-}
-
-// serveImage returns the URL of a live system's ISO.
-func (c *cluster) serveImage() string {
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = io.WriteString(w, "GUEST-CONTENT os\n")
-	}))
-	c.Cleanup(server.Close)
-	return server.URL + "/live.iso"
+	return harness.Basic(string(data["username"]), string(data["password"]))
 }
 
 // bmc is a Redfish client. Its paths begin with the ID of a System.
 type bmc struct {
-	c        *cluster
-	endpoint e2e.Endpoint
-	login    *url.Userinfo
+	c      *cluster
+	client harness.Client
 }
-
-func (b *bmc) as(login *url.Userinfo) *bmc { return &bmc{b.c, b.endpoint, login} }
 
 // send requires that the request is accepted.
 func (b *bmc) send(method, path, body string) {
 	b.c.Helper()
-	status, text := b.endpoint.Do(b.c, b.login, method+" /Systems/"+path, body)
-	require.Contains(b.c, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, status, "%s %s: %s", method, path, text)
+	r := b.client.Do(b.c, method+" /redfish/v1/Systems/"+path, harness.Raw(body))
+	require.Contains(b.c, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, r.Status, "%s %s: %s", method, path, r.Text)
 }
 
 func (b *bmc) waitFor(path, template, want string) {
 	b.c.Helper()
 	var last string
-	poll.Until(b.c, func() bool {
-		status, text := b.endpoint.Do(b.c, b.login, "GET /Systems/"+path, "")
-		last = http.StatusText(status) + " " + text
-		return status == http.StatusOK && b.c.evaluate([]byte(text), template) == want
-	}, waitTimeout, pollInterval, "%s %s: want %q, have %s", path, template, want, lazy(func() string { return last }))
+	harness.Eventually(b.c, func() bool {
+		r := b.client.Try(b.c, "GET /redfish/v1/Systems/"+path, nil)
+		last = http.StatusText(r.Status) + " " + r.Text
+		return r.Status == http.StatusOK && b.c.evaluate([]byte(r.Text), template) == want
+	}, "%s %s: want %q, have %s", path, template, want, lazy(func() string { return last }))
 }

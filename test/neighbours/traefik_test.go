@@ -12,6 +12,8 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -25,11 +27,11 @@ func TestTraefikServesTheIngressWithTheManualsRecipe(t *testing.T) {
 	recipe := c.between(c.read("docs/guides/expose.md"), "\n### Traefik\n", "\n## ")
 	c.startTraefik()
 	b := c.install("ingress", c.between(recipe, "```yaml\n", "```")+"console: {enabled: true}")
-	c.run("bash", "-euo", "pipefail", "-c", c.between(recipe, "```sh\n", "```"))
+	c.shell.Run(c, "bash", "-euo", "pipefail", "-c", c.between(recipe, "```sh\n", "```"))
 	c.apply("ingress", c.tutorialVM("node-1"))
 
 	const system = "ingress.node-1"
-	b.endpoint.URL = ingressURL
+	b.client.URL = ingressURL
 	b.waitFor(system, "{.PowerState}", "On")
 
 	// Clients that have pinned the server's certificate must get it from Traefik too.
@@ -50,7 +52,7 @@ func TestTraefikServesTheIngressWithAPlainBackend(t *testing.T) {
 	c.startTraefik()
 	b := c.install("plain", "{expose: {type: Ingress, host: "+ingressHost+", ingressClassName: traefik}, config: {server: {tls: {enabled: false}}}}")
 	c.apply("plain", c.tutorialVM("node-1"))
-	b.endpoint.URL = ingressURL
+	b.client.URL = ingressURL
 	b.waitFor("plain.node-1", "{.PowerState}", "On")
 }
 
@@ -78,46 +80,36 @@ func (c *cluster) startTraefik() {
 	for _, kind := range traefikKinds {
 		fmt.Fprintf(&crds, traefikCRD, kind, strings.ToLower(kind))
 	}
-	c.applyCRDs(c.write("crds.yaml", crds.String()))
+	c.applyCRDs(harness.File(c, crds.String()))
 	c.apply("default", `
 apiVersion: networking.k8s.io/v1
 kind: IngressClass
 metadata: {name: traefik}
 spec: {controller: traefik.io/ingress-controller}`)
 	// Traefik dials the addresses of the lab's pods. This makes them local to the tests' network namespace.
-	c.run("ip", "route", "replace", "local", "10.244.0.0/16", "dev", "lo")
+	c.shell.Run(c, "ip", "route", "replace", "local", "10.244.0.0/16", "dev", "lo")
 	c.start(nil, "traefik", "--providers.kubernetesingress", "--providers.kubernetescrd", "--global.checknewversion=false",
 		"--entrypoints.websecure.address=127.0.0.1:443", "--entrypoints.websecure.http.tls")
 }
 
-// browserRequest returns a GET with a login and an Origin, which the server compares with the Host that it receives.
-func (b *bmc) browserRequest(uri string) *http.Request {
-	b.c.Helper()
-	request, err := http.NewRequestWithContext(b.c.Context(), http.MethodGet, ingressURL+uri, nil)
-	require.NoError(b.c, err)
-	password, _ := b.login.Password()
-	request.SetBasicAuth(b.login.Username(), password)
-	request.Header.Set("Origin", ingressURL)
-	return request
-}
+// browser returns the client with an Origin, which the server compares with the Host that it receives.
+func (b *bmc) browser() harness.Client { return b.client.With(http.Header{"Origin": {ingressURL}}) }
 
 // link returns a URI from the resource at path, which is relative to the Redfish root.
 func (b *bmc) link(path, template string) string {
 	b.c.Helper()
-	status, text := b.endpoint.Do(b.c, b.login, "GET "+path, "")
-	require.Equal(b.c, http.StatusOK, status, text)
-	return b.c.evaluate([]byte(text), template)
+	return b.c.evaluate([]byte(b.client.Get(b.c, "/redfish/v1"+path).Text), template)
 }
 
 func (b *bmc) requireConsole(system string, config *tls.Config) {
 	b.c.Helper()
 	uri := b.link("/Systems/"+system, "{.Oem.KubeVirt.GraphicalConsoleURI}")
-	dialer := websocket.Dialer{TLSClientConfig: config, HandshakeTimeout: waitTimeout}
-	console, response, err := dialer.DialContext(b.c.Context(), "wss://"+ingressHost+uri, b.browserRequest(uri).Header)
+	dialer := websocket.Dialer{TLSClientConfig: config, HandshakeTimeout: harness.Timeout}
+	console, response, err := dialer.DialContext(b.c.Context(), "wss://"+ingressHost+uri, b.browser().Header)
 	require.NoError(b.c, err)
 	defer func() { _ = console.Close() }()
 	require.NoError(b.c, response.Body.Close())
-	require.NoError(b.c, console.SetReadDeadline(time.Now().Add(waitTimeout)))
+	require.NoError(b.c, console.SetReadDeadline(time.Now().Add(harness.Timeout)))
 	_, greeting, err := console.ReadMessage()
 	require.NoError(b.c, err)
 	require.Contains(b.c, string(greeting), "RFB ")
@@ -125,10 +117,9 @@ func (b *bmc) requireConsole(system string, config *tls.Config) {
 
 func (b *bmc) streamEvents(config *tls.Config) *bufio.Scanner {
 	b.c.Helper()
-	client := http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: waitTimeout}
-	request := b.browserRequest(b.link("/EventService", "{.ServerSentEventUri}"))
-	request.Header.Set("Accept", "text/event-stream")
-	response, err := client.Do(request)
+	client := b.browser().With(http.Header{"Accept": {"text/event-stream"}})
+	client.HTTP = &http.Client{Transport: &http.Transport{TLSClientConfig: config}, Timeout: harness.Timeout}
+	response, err := client.Open(b.c.Context(), "GET "+b.link("/EventService", "{.ServerSentEventUri}"), nil)
 	require.NoError(b.c, err)
 	b.c.Cleanup(func() { _ = response.Body.Close() })
 	require.Equal(b.c, http.StatusOK, response.StatusCode)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // identities is what a guest knows its machine by, in a list of VMs.
@@ -26,11 +26,11 @@ func TestVeleroRestoresANamespaceWithoutConfirmation(t *testing.T) {
 	c.apply("site", c.read(planeExample)+"  dataDisks: [{name: etcd, size: 1Gi}]")
 	c.apply("site", c.tutorialVM("node-1"))
 	b.waitFor("site.node-1", "{.PowerState}", "On")
-	image := c.serveImage()
+	image := harness.ServeImage(t, "os")
 	b.send(http.MethodPost, "site.node-1"+insertMedia, `{"Image": "`+image+`"}`)
 	b.waitFor("site.node-1"+cd, "{.Status.State}", "Enabled")
 	c.waitSettled("site")
-	member := b.as(c.login("site", "demo-0-bmc"))
+	member := &bmc{c, b.client.With(c.login("site", "demo-0-bmc"))}
 	before := c.field(vmObject("site", ""), identities)
 
 	c.standInForKubeVirtPlugin("site")
@@ -58,7 +58,7 @@ func TestVeleroDoesNotRepeatAFinishedMaintenance(t *testing.T) {
 	c.startVelero()
 	c.runController()
 	const maintenance, node = "/apis/kubevirt-redfish.io/v1alpha1/hostmaintenances/kernel", "node-4"
-	require.Zero(t, e2e.Run(t, nil, "maintain", node, "--name=kernel", "--hold=1s", "--kubeconfig", e2e.LabKubeconfig(t)).Exit(t))
+	harness.Product(t).Start(t, nil, "maintain", node, "--name=kernel", "--hold=1s", "--kubeconfig", c.lab.Kubeconfig).Finish(t, 0)
 	c.waitFor(maintenance, "{.status.phase}", "Succeeded")
 
 	c.velero("backup", "maintenances", "--include-resources=hostmaintenances")
@@ -91,7 +91,7 @@ func (c *cluster) startVelero() {
 		}
 	})
 	c.kubectl("create", "deployment", "velero", "-n", "velero", "--image=velero", "--replicas=0") // a restore looks up Velero's image
-	c.run("velero", "backup-location", "create", "default", "--default", "--provider=kubevirt-redfish.io/folder", "--bucket=backups", "--config=dir="+c.TempDir())
+	c.shell.Run(c, "velero", "backup-location", "create", "default", "--default", "--provider=kubevirt-redfish.io/folder", "--bucket=backups", "--config=dir="+c.TempDir())
 
 	plugins := c.TempDir()
 	require.NoError(c, os.Symlink(filepath.Join(os.Getenv("NEIGHBOURS"), "folderstore"), filepath.Join(plugins, "folderstore")))
@@ -102,7 +102,7 @@ func (c *cluster) startVelero() {
 // velero creates a backup or a restore, and waits until it has completed without errors.
 func (c *cluster) velero(kind, name string, flags ...string) {
 	c.Helper()
-	c.run("velero", append([]string{kind, "create", name, "--wait"}, flags...)...)
+	c.shell.Run(c, "velero", append([]string{kind, "create", name, "--wait"}, flags...)...)
 	o := namespaced("velero.io/v1", kind+"s", "velero", name)
 	require.Equal(c, "Completed", c.field(o, "{.status.phase}"), c.field(o, "{.status}"))
 }
