@@ -3,11 +3,14 @@ package clients
 import (
 	"maps"
 	"net/http"
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // ansible runs a module of community.general, requires success and returns the module's result.
@@ -21,8 +24,10 @@ func (r replica) ansible(t *testing.T, module string, args object) document {
 	command := python(t, installed(t, "usr/bin/ansible"), "localhost", "--inventory", "localhost,", "--connection", "local", "--tree", "results",
 		"--extra-vars", "ansible_python_interpreter="+installed(t, "usr/bin/python3"),
 		"--module-name", "community.general."+module, "--args", toJSON(t, all))
-	command.Env = append(command.Env, "ANSIBLE_CONFIG="+writeFile(t, "ansible.cfg", ""), "ANSIBLE_REMOTE_TMP="+command.Dir, "ANSIBLE_NO_TARGET_SYSLOG=1")
-	run(t, command).succeed(t)
+	config := filepath.Join(command.Dir, "ansible.cfg") // Ansible requires the extension
+	require.NoError(t, os.WriteFile(config, nil, 0o600))
+	command.Env = append(command.Env, "ANSIBLE_CONFIG="+config, "ANSIBLE_REMOTE_TMP="+command.Dir, "ANSIBLE_NO_TARGET_SYSLOG=1")
+	harness.Start(t, command).Finish(t, 0)
 	return parse(t, readFile(t, filepath.Join(command.Dir, "results", "localhost")))
 }
 
@@ -81,7 +86,7 @@ func TestAnsibleUsesSessions(t *testing.T) {
 	m.waitBoots(t, "root")
 	require.Equal(t, uri, m.get(t, "/SessionService/Sessions").at("Members", 0, "@odata.id"))
 	m.ansible(t, "redfish_command", object{"category": "Sessions", "command": "DeleteSession", "auth_token": token, "session_uri": uri})
-	require.Equal(t, http.StatusNotFound, m.Status(t, uri.(string)[len("/redfish/v1"):], username, password))
+	require.Equal(t, http.StatusNotFound, m.Do(t, "GET "+uri.(string), nil).Status)
 }
 
 func TestAnsibleGathersAllSystemFacts(t *testing.T) {

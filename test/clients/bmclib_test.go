@@ -1,37 +1,33 @@
 package clients
 
 import (
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // bmclib is the path of the program in the directory bmclib.
 type bmclib string
 
-func (b bmclib) try(t *testing.T, r replica, system string, args ...string) result {
+func (b bmclib) start(t *testing.T, r replica, system string, args ...string) *harness.Process {
 	t.Helper()
-	command := exec.CommandContext(t.Context(), string(b), append([]string{"https://" + username + ":" + password + "@" + r.address(), system}, args...)...)
-	command.Env = []string{}
-	return run(t, command)
+	return harness.Isolated(t).Start(t, string(b), append([]string{"https://" + username + ":" + password + "@" + r.address(), system}, args...)...)
 }
 
 func (b bmclib) call(t *testing.T, m *machine, args ...string) document {
 	t.Helper()
-	return parse(t, b.try(t, m.replica, systemID, args...).succeed(t))
+	return parse(t, stdout(t, b.start(t, m.replica, systemID, args...)))
 }
 
 func TestBmclib(t *testing.T) {
 	clientsRoot(t)
 	t.Parallel()
 	b := bmclib(filepath.Join(t.TempDir(), "bmclib"))
-	output, err := exec.CommandContext(t.Context(), "go", "build", "-C", "bmclib", "-buildvcs=false", "-o", string(b), ".").CombinedOutput()
-	require.NoError(t, err, "%s", output)
+	harness.Host().Run(t, "go", "build", "-C", "bmclib", "-buildvcs=false", "-o", string(b), ".")
 	t.Run("power", b.testPower)
 	t.Run("virtual media", b.testVirtualMedia)
 	t.Run("inventory", b.testInventory)
@@ -54,7 +50,7 @@ func (b bmclib) testPower(t *testing.T) {
 	b.call(t, m, "power", "on")
 	m.waitBoots(t, "nic", "root", "root", "root")
 	// bmclib 2.3.5 reports a failure for every graceful shutdown that a service accepts, so only the effect is checked.
-	b.try(t, m.replica, systemID, "power", "soft")
+	b.start(t, m.replica, systemID, "power", "soft").Exit(t)
 	m.waitOff(t)
 	m.requireCleanShutdown(t)
 	require.Empty(t, m.get(t, "/SessionService/Sessions").at("Members"))
@@ -65,9 +61,9 @@ func (b bmclib) testVirtualMedia(t *testing.T) {
 	b.call(t, m, "media", serveISO(t, "data"))
 	b.call(t, m, "media", serveISO(t, "installer after=2s then=reboot"))
 	// The system's ETag changes when the import ends, and bmclib does not read it again after a 412.
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return m.get(t, "/Systems/"+systemID+"/VirtualMedia/Cd").at("Status", "State") == "Enabled"
-	}, waitTimeout, pollInterval)
+	})
 	b.call(t, m, "boot", "cdrom")
 	b.call(t, m, "power", "on")
 	m.waitBoots(t, "cd", "root")
@@ -80,7 +76,7 @@ func (b bmclib) testInventory(t *testing.T) {
 	// bmclib reads the inventory only at a few vendors' URIs, such as /redfish/v1/Systems/system.
 	m := newMachine(t, func(vm *virtv1.VirtualMachine) { vm.Name = "system" })
 	legacyIDs := m.serve(t, m.cluster.URL(), "KUBEVIRT_REDFISH_SYSTEM_ID_CONVENTION=legacy")
-	output := b.try(t, legacyIDs, legacyIDs.get(t, "/Systems/system").at("Name").(string), "inventory").succeed(t)
+	output := stdout(t, b.start(t, legacyIDs, legacyIDs.get(t, "/Systems/system").at("Name").(string), "inventory"))
 	inventory := parse(t, output)
 	require.Equal(t, "SN-0001", inventory.at("serial"), output)
 	require.Len(t, inventory.at("cpus"), 2, output)

@@ -1,25 +1,17 @@
 package clients
 
 import (
-	"bytes"
-	"context"
 	"encoding/json"
-	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-)
 
-const (
-	// waitTimeout is generous: most waits take a few seconds on an idle host.
-	waitTimeout  = 3 * time.Minute
-	pollInterval = 100 * time.Millisecond
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // clientsRoot returns the directory that install.sh has filled. Only `make test-clients` names it.
@@ -52,48 +44,22 @@ func python(t testing.TB, args ...string) *exec.Cmd {
 	}
 	testdata, err := filepath.Abs("testdata")
 	require.NoError(t, err)
-	command := exec.CommandContext(t.Context(), installed(t, "usr/bin/python3"), args...)
-	command.Dir = t.TempDir()
-	command.Env = []string{
-		"PATH=/usr/bin:/bin", "HOME=" + command.Dir, "TMPDIR=" + command.Dir, "LC_ALL=C.UTF-8",
-		"LD_LIBRARY_PATH=" + strings.Join(libraries, ":"),
-		"PYTHONPATH=" + testdata + ":" + root + "/usr/share/fence", "PYTHONPYCACHEPREFIX=" + root + "/pycache",
-	}
+	shell := harness.Isolated(t)
+	shell = shell.With(
+		"PATH=/usr/bin:/bin", "TMPDIR="+shell.Dir, "LC_ALL=C.UTF-8",
+		"LD_LIBRARY_PATH="+strings.Join(libraries, ":"),
+		"PYTHONPATH="+testdata+":"+root+"/usr/share/fence", "PYTHONPYCACHEPREFIX="+root+"/pycache",
+	)
+	command := shell.Command(t.Context(), installed(t, "usr/bin/python3"), args...)
+	command.WaitDelay = time.Second // a child of a killed client may keep its output open
 	return command
 }
 
-// result is the outcome of a client's run.
-type result struct {
-	code           int
-	stdout, stderr string
-}
-
-func (r result) String() string {
-	return "exit status " + strconv.Itoa(r.code) + "\n" + r.stdout + r.stderr
-}
-
-// run waits for a command, and fails the test if it hangs.
-func run(t testing.TB, command *exec.Cmd) result {
+// stdout waits for a client, requires success and returns its standard output.
+func stdout(t testing.TB, client *harness.Process) string {
 	t.Helper()
-	var stdout, stderr bytes.Buffer
-	command.Stdout, command.Stderr, command.WaitDelay = &stdout, &stderr, time.Second
-	require.NoError(t, command.Start())
-	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
-	defer cancel()
-	defer context.AfterFunc(ctx, func() { _ = command.Process.Kill() })()
-	if err := command.Wait(); !errors.As(err, new(*exec.ExitError)) {
-		require.NoError(t, err)
-	}
-	r := result{command.ProcessState.ExitCode(), stdout.String(), stderr.String()}
-	require.NoError(t, ctx.Err(), "%v hangs: %s", command.Args, r)
-	return r
-}
-
-// succeed requires exit status 0 and returns the standard output.
-func (r result) succeed(t testing.TB) string {
-	t.Helper()
-	require.Zero(t, r.code, r.String())
-	return r.stdout
+	client.Finish(t, 0)
+	return client.Out.String()
 }
 
 // object is a JSON object.
@@ -137,12 +103,4 @@ func readFile(t testing.TB, path string) string {
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 	return string(text)
-}
-
-// writeFile writes a temporary file and returns its path.
-func writeFile(t testing.TB, name, text string) string {
-	t.Helper()
-	path := filepath.Join(t.TempDir(), name)
-	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-	return path
 }

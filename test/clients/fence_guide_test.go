@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
@@ -20,7 +21,7 @@ func TestFenceGuideRebootsAVM(t *testing.T) {
 	host, port, err := net.SplitHostPort(m.address())
 	require.NoError(t, err)
 	agent := python(t, installed(t, "usr/sbin/fence_redfish"))
-	trustStore := writeFile(t, "bmc.crt", string(pki.Served(t, m.address())))
+	trustStore := harness.File(t, string(pki.Served(t, m.address())))
 	shell := tutorial.Shell{Dir: agent.Dir, Env: append(agent.Env, "BMC_PASSWORD="+password, "REQUESTS_CA_BUNDLE="+trustStore)}
 	local := strings.NewReplacer("fence_redfish", "'"+strings.Join(agent.Args, "' '")+"'",
 		"redfish.example.com", host, "443", port, "cp1.vm-1", systemID, "vm-1", username)
@@ -45,7 +46,7 @@ func TestFenceGuideQuotesTheAgentsErrors(t *testing.T) {
 	} {
 		args := []string{installed(t, "usr/sbin/fence_redfish"), "--ip", host, "--ipport", port,
 			"--username", username, "--password", password, "--systems-uri", systemURI, "--action", "status"}
-		run(t, python(t, append(args, strings.Fields(c.mistake)...)...)).requireFailure(t, c.message)
+		requireFailure(t, harness.Start(t, python(t, append(args, strings.Fields(c.mistake)...)...)), c.message)
 		require.Contains(t, readFile(t, fenceGuide), c.message)
 	}
 }

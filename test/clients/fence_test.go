@@ -1,23 +1,22 @@
 package clients
 
 import (
-	"io"
 	"net"
-	"net/http"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // shortPowerTimeout is for actions that must time out.
 const shortPowerTimeout = "power_timeout=5"
 
-// fence runs fence_redfish as Pacemaker does, with its options on standard input.
-func (r replica) fence(t testing.TB, action string, options ...string) result {
+// fence starts fence_redfish as Pacemaker does, with its options on standard input.
+func (r replica) fence(t testing.TB, action string, options ...string) *harness.Process {
 	t.Helper()
 	host, port, err := net.SplitHostPort(r.address())
 	require.NoError(t, err)
@@ -26,32 +25,34 @@ func (r replica) fence(t testing.TB, action string, options ...string) result {
 		"action=" + action, "ip=" + host, "ipport=" + port, "username=" + username, "password=" + password,
 		"systems_uri=" + systemURI, "ssl_insecure=1", "power_timeout=120",
 	}, options...), "\n"))
-	return run(t, command)
+	return harness.Start(t, command)
 }
 
-func (r result) requireFailure(t *testing.T, message string) {
+func requireFailure(t *testing.T, agent *harness.Process, message string) {
 	t.Helper()
-	require.Equal(t, 1, r.code, r.String())
-	require.Contains(t, r.stderr, message)
+	agent.Finish(t, 1)
+	require.Contains(t, agent.Log.String(), message)
 }
 
 func TestFenceSwitchesPower(t *testing.T) {
 	m := newMachine(t)
-	require.Equal(t, result{code: 2, stdout: "Status: OFF\n"}, m.fence(t, "status"))
-	m.fence(t, "monitor").succeed(t)
+	status := m.fence(t, "status")
+	require.Equal(t, "Status: OFF\n", status.Finish(t, 2))
+	require.Empty(t, status.Log.String())
+	m.fence(t, "monitor").Finish(t, 0)
 
-	m.fence(t, "on").succeed(t)
+	m.fence(t, "on").Finish(t, 0)
 	m.waitBoots(t, "root")
-	require.Equal(t, "Status: ON\n", m.fence(t, "status").succeed(t))
+	require.Equal(t, "Status: ON\n", stdout(t, m.fence(t, "status")))
 
 	first := m.vmi(t).UID
-	m.fence(t, "reboot").succeed(t)
+	m.fence(t, "reboot").Finish(t, 0)
 	require.Contains(t, m.guestLog(t), "vmi="+string(first)+" end=")
 	m.waitBoots(t, "root", "root")
 
-	m.fence(t, "off").succeed(t)
+	m.fence(t, "off").Finish(t, 0)
 	m.requireOff(t)
-	require.Contains(t, m.fence(t, "off").succeed(t), "Already OFF")
+	require.Contains(t, stdout(t, m.fence(t, "off")), "Already OFF")
 }
 
 func TestFenceStopsAGuestThatIgnoresACPI(t *testing.T) {
@@ -59,9 +60,9 @@ func TestFenceStopsAGuestThatIgnoresACPI(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			m := newMachine(t, running, ignoringACPI)
 			m.reset(t, before)
-			require.Equal(t, "Status: ON\n", m.fence(t, "status").succeed(t))
+			require.Equal(t, "Status: ON\n", stdout(t, m.fence(t, "status")))
 			m.requireRunning(t)
-			m.fence(t, "off").succeed(t)
+			m.fence(t, "off").Finish(t, 0)
 			m.requireOff(t)
 		})
 	}
@@ -71,11 +72,11 @@ func TestFenceFailsOnALostNode(t *testing.T) {
 	m := newMachine(t, running)
 	restore := m.loseNode(t)
 	for _, action := range []string{"off", "reboot"} {
-		m.fence(t, action, shortPowerTimeout).requireFailure(t, "Timed out waiting to power OFF")
+		requireFailure(t, m.fence(t, action, shortPowerTimeout), "Timed out waiting to power OFF")
 		m.requireRunning(t)
 	}
 	restore()
-	m.fence(t, "off").succeed(t)
+	m.fence(t, "off").Finish(t, 0)
 	m.requireOff(t)
 }
 
@@ -87,21 +88,21 @@ func TestFenceFailsThroughAReplicaWithoutTheAPIServer(t *testing.T) {
 			m := newMachine(t)
 			relay := startRelay(t, m.cluster.URL())
 			isolated := m.serve(t, relay.url)
-			require.Equal(t, 2, isolated.fence(t, "status").code)
+			isolated.fence(t, "status").Finish(t, 2)
 
 			relay.set(outage)
 			start := time.Now()
 			m.reset(t, "On")
-			poll.Until(t, func() bool { return isolated.reportsOutage(t) }, noticeTimeout, pollInterval, "the replica does not notice the outage")
+			harness.EventuallyWithin(t, noticeTimeout, func() bool { return isolated.reportsOutage(t) }, "the replica does not notice the outage")
 			t.Logf("the replica noticed after %.1f s", time.Since(start).Seconds())
 			m.requireRunning(t)
 			for _, action := range []string{"off", "reboot", "status"} {
-				isolated.fence(t, action, shortPowerTimeout).requireFailure(t, "Unable to get PowerState")
+				requireFailure(t, isolated.fence(t, action, shortPowerTimeout), "Unable to get PowerState")
 			}
 			m.requireRunning(t)
 
 			relay.set(relayOpen)
-			poll.Until(t, func() bool { return isolated.fence(t, "off").code == 0 }, waitTimeout, time.Second, "the replica does not recover")
+			poll.Until(t, func() bool { return isolated.fence(t, "off").Exit(t) == 0 }, harness.Timeout, time.Second, "the replica does not recover")
 			m.requireOff(t)
 		})
 	}
@@ -109,10 +110,5 @@ func TestFenceFailsThroughAReplicaWithoutTheAPIServer(t *testing.T) {
 
 func (r replica) reportsOutage(t *testing.T) bool {
 	t.Helper()
-	response, err := http.Get(r.Metrics + "/metrics")
-	require.NoError(t, err)
-	defer func() { _ = response.Body.Close() }()
-	metrics, err := io.ReadAll(response.Body)
-	require.NoError(t, err)
-	return strings.Contains(string(metrics), "\nkubevirt_redfish_api_up 0\n")
+	return strings.Contains(r.Metrics.Get(t, "/metrics").Text, "\nkubevirt_redfish_api_up 0\n")
 }

@@ -3,9 +3,7 @@ package clients
 import (
 	"context"
 	"crypto/rand"
-	"crypto/tls"
 	"net/http"
-	"net/url"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -16,7 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -27,9 +25,8 @@ const (
 // createFenceUser returns the options with which a fence agent logs in.
 func (r replica) createFenceUser(t testing.TB, fencePassword string) []string {
 	t.Helper()
-	account := toJSON(t, object{"UserName": fenceUser, "Password": fencePassword, "RoleId": "Operator"})
-	status, body := r.Do(t, url.UserPassword(username, password), "POST /AccountService/Accounts", account)
-	require.Equal(t, http.StatusCreated, status, body)
+	created := r.Do(t, "POST /redfish/v1/AccountService/Accounts", object{"UserName": fenceUser, "Password": fencePassword, "RoleId": "Operator"})
+	require.Equal(t, http.StatusCreated, created.Status, created.Text)
 	return []string{"username=" + fenceUser, "password=" + fencePassword}
 }
 
@@ -47,20 +44,11 @@ func otherNames() (string, string)  { return rand.Text(), "password" }
 // has lost its watches does not report Off.
 func (r replica) flood(t testing.TB, next wrongLogin) (stop func()) {
 	t.Helper()
-	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
-	template, err := http.NewRequestWithContext(t.Context(), http.MethodGet, r.URL+systemURI, nil)
-	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	var refused atomic.Int64
 	send := func() {
-		request := template.Clone(ctx)
-		request.SetBasicAuth(next())
-		response, err := client.Do(request)
-		if err != nil {
-			return
-		}
-		_ = response.Body.Close()
-		if response.StatusCode == http.StatusUnauthorized {
+		response, err := r.As(next()).Send(ctx, "GET "+systemURI, nil)
+		if err == nil && response.Status == http.StatusUnauthorized {
 			refused.Add(1)
 		}
 	}
@@ -73,7 +61,7 @@ func (r replica) flood(t testing.TB, next wrongLogin) (stop func()) {
 		}
 	})
 	t.Cleanup(wg.Wait)
-	poll.Until(t, func() bool { return refused.Load() > 2*auth.LockoutThreshold }, waitTimeout, pollInterval, "the flood gets no 401")
+	harness.Eventually(t, func() bool { return refused.Load() > 2*auth.LockoutThreshold }, "the flood gets no 401")
 	return func() {
 		cancel()
 		wg.Wait()
@@ -93,7 +81,7 @@ func TestFenceWorksDuringAFloodOfWrongLogins(t *testing.T) {
 			m := startMachine(t, running)
 			login := m.createFenceUser(t, tc.password)
 			m.flood(t, tc.flood)
-			m.fence(t, "off", login...).succeed(t)
+			m.fence(t, "off", login...).Finish(t, 0)
 			m.requireOff(t)
 		})
 	}
@@ -103,7 +91,7 @@ func TestGuessesLockOutAFenceAgentWithAChosenPassword(t *testing.T) {
 	m := startMachine(t, running)
 	login := m.createFenceUser(t, "chosen-password")
 	m.flood(t, guesses)
-	m.fence(t, "off", login...).requireFailure(t, "Unable to get PowerState")
+	requireFailure(t, m.fence(t, "off", login...), "Unable to get PowerState")
 	m.requireRunning(t)
 }
 
@@ -145,10 +133,10 @@ func BenchmarkFenceDuringAFlood(b *testing.B) {
 func (m *machine) timeFence(b *testing.B, login []string) time.Duration {
 	b.Helper()
 	start := time.Now()
-	output := m.fence(b, "off", login...).succeed(b)
+	output := stdout(b, m.fence(b, "off", login...))
 	elapsed := time.Since(start)
 	require.Contains(b, output, "Powered OFF")
-	m.fence(b, "on", login...).succeed(b)
-	poll.Until(b, func() bool { vmi := m.vmi(b); return vmi != nil && vmi.IsRunning() }, waitTimeout, pollInterval, "the VMI does not run")
+	m.fence(b, "on", login...).Finish(b, 0)
+	harness.Eventually(b, func() bool { vmi := m.vmi(b); return vmi != nil && vmi.IsRunning() }, "the VMI does not run")
 	return elapsed
 }

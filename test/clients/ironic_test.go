@@ -1,16 +1,14 @@
 package clients
 
 import (
-	"log/slog"
 	"net/http"
-	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // One Ironic serves all subtests, because it is slow to start.
@@ -138,7 +136,7 @@ func (i *ironic) testPersistentSecureBoot(t *testing.T) {
 
 	n.change(t, "power", "power on")
 	n.waitBoots(t, "cd", "root")
-	poll.Until(t, func() bool { return n.get(t, systemPath).at("PowerState") == "On" }, waitTimeout, pollInterval)
+	harness.Eventually(t, func() bool { return n.get(t, systemPath).at("PowerState") == "On" })
 	require.Equal(t, "Enabled", n.get(t, systemPath+"/SecureBoot").at("SecureBootCurrentBoot"))
 	deploy("cd", "root", "cd")
 }
@@ -153,14 +151,12 @@ func (i *ironic) testUnavailableSecureBoot(t *testing.T) {
 // Ironic reads no task, so only a refused request can tell it why the image will not boot.
 func (i *ironic) testSelfSignedImage(t *testing.T) {
 	n := i.enroll(t, newMachine(t))
-	server := httptest.NewUnstartedServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
-	server.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
+	server := harness.NewServer(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	server.StartTLS()
-	t.Cleanup(server.Close)
 	n.provision(t, "provide", "available")
 	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
 	n.call(t, "PUT /states/provision", object{"target": "active"})
-	poll.Until(t, func() bool { return n.waitIdle(t).at("provision_state") != "deploying" }, waitTimeout, pollInterval)
+	harness.Eventually(t, func() bool { return n.waitIdle(t).at("provision_state") != "deploying" })
 	state := n.waitIdle(t)
 	require.Equal(t, "deploy failed", state.at("provision_state"))
 	require.Contains(t, state.at("last_error"), "datavolume.allow_insecure_tls")
@@ -172,9 +168,8 @@ func (i *ironic) testFailedImport(t *testing.T) {
 	n := i.enroll(t, newMachine(t))
 	var repaired atomic.Bool
 	image, deployed := serveISO(t, "live"), make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		isProbe := r.Method == http.MethodHead || r.Header.Get("Range") != ""
-		if !isProbe && !repaired.Load() {
+	server := harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if harness.IsDownload(r) && !repaired.Load() {
 			select { // Ironic must first see that the system powers on
 			case <-deployed:
 			case <-r.Context().Done():
@@ -184,7 +179,6 @@ func (i *ironic) testFailedImport(t *testing.T) {
 		}
 		http.Redirect(w, r, image, http.StatusFound)
 	}))
-	t.Cleanup(server.Close)
 	n.provision(t, "provide", "available")
 	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
 	n.provision(t, "active", "active")

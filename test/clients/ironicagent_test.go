@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"testing"
 	"time"
 
@@ -14,6 +13,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -28,7 +28,7 @@ func (i *ironic) testAgentDeployment(t *testing.T, strategy virtv1.VirtualMachin
 	n.call(t, "PUT /states/provision", object{"target": "active", "deploy_steps": []object{
 		{"interface": "deploy", "step": "boot_instance", "args": object{}, "priority": 0},
 	}})
-	poll.Until(t, func() bool { return n.isIn(t, "wait call-back") }, waitTimeout, pollInterval, "Ironic does not wait for its agent")
+	harness.Eventually(t, func() bool { return n.isIn(t, "wait call-back") }, "Ironic does not wait for its agent")
 	n.waitBoots(t, append(before, "cd")...)
 	resets := n.resets()
 
@@ -47,7 +47,7 @@ func (i *ironic) testAgentDeployment(t *testing.T, strategy virtv1.VirtualMachin
 // runAgent stands in for ironic-python-agent, which a simulated guest cannot run, until the node is active.
 func (n *node) runAgent(t *testing.T) {
 	t.Helper()
-	agent := httptest.NewServer(http.HandlerFunc(n.serveAgentCommand))
+	agent := harness.Serve(t, http.HandlerFunc(n.serveAgentCommand))
 	defer agent.Close()
 	token := n.ironic.call(t, "GET /lookup?node_uuid="+n.uuid, nil).at("config", "agent_token")
 	poll.Until(t, func() bool {
@@ -55,7 +55,7 @@ func (n *node) runAgent(t *testing.T) {
 			n.ironic.call(t, "POST /heartbeat/"+n.uuid, object{"callback_url": agent.URL, "agent_token": token, "agent_version": "9.4.0"})
 		}
 		return n.isIn(t, "active")
-	}, waitTimeout, time.Second, "the deployment does not finish")
+	}, harness.Timeout, time.Second, "the deployment does not finish")
 }
 
 // serveAgentCommand implements an agent that has no deploy steps of its own.

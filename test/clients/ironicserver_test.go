@@ -1,82 +1,60 @@
 package clients
 
 import (
-	"io"
 	"net"
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // ironic is a standalone Ironic, with its API and conductor in one process.
 type ironic struct {
-	url string
-	log *e2e.Log
+	api harness.Client
+	log *harness.Log
 }
 
 func startIronic(t *testing.T) *ironic {
 	t.Helper()
-	address := e2e.FreeAddress(t)
+	address := harness.FreeAddress(t)
 	_, port, err := net.SplitHostPort(address)
 	require.NoError(t, err)
-	config := writeFile(t, "ironic.conf", strings.NewReplacer("$PORT", port, "$DIR", t.TempDir()).Replace(readFile(t, "testdata/ironic.conf")))
-	run(t, python(t, "-c", "from ironic.cmd.dbsync import main; main()", "--config-file", config, "create_schema")).succeed(t)
+	config := harness.File(t, strings.NewReplacer("$PORT", port, "$DIR", t.TempDir()).Replace(readFile(t, "testdata/ironic.conf")))
+	harness.Start(t, python(t, "-c", "from ironic.cmd.dbsync import main; main()", "--config-file", config, "create_schema")).Finish(t, 0)
 
-	i := &ironic{url: "http://" + address, log: &e2e.Log{}}
+	api := harness.Client{URL: "http://" + address + "/v1", Header: http.Header{"X-Openstack-Ironic-Api-Version": {"1.82"}}}
+	i := &ironic{api: api, log: &harness.Log{}}
 	// PR_SET_PDEATHSIG with SIGKILL ends Ironic even if the test process crashes.
 	command := python(t, "-c", "import ctypes; ctypes.CDLL(None).prctl(1, 9); from ironic.cmd.singleprocess import main; main()", "--config-file", config)
 	command.Env = append(command.Env, "PYTHONWARNINGS=ignore")
 	command.Stdout, command.Stderr = i.log, i.log
-	require.NoError(t, command.Start())
-	exited := make(chan struct{}, 1)
-	go func() { _ = command.Wait(); exited <- struct{}{} }() // the end of the test kills it
-	t.Cleanup(func() { <-exited })
-	poll.Until(t, func() bool {
-		require.Empty(t, exited, "Ironic has exited:\n%s", i.log)
+	process := harness.Start(t, command)
+	harness.Eventually(t, func() bool {
+		require.False(t, process.HasExited(), "Ironic has exited:\n%s", i.log)
 		connection, err := net.Dial("tcp", address)
 		return err == nil && connection.Close() == nil
-	}, waitTimeout, pollInterval, "Ironic does not start:\n%s", i.log)
+	}, "Ironic does not start:\n%s", i.log)
 	return i
 }
 
 // call sends a request such as "GET /nodes" and requires success. It repeats the request while the node is locked.
 func (i *ironic) call(t *testing.T, request string, body any) document {
 	t.Helper()
-	var status int
-	var text string
-	poll.Until(t, func() bool {
-		status, text = i.send(t, request, body)
-		return status != http.StatusConflict
-	}, waitTimeout, pollInterval, "%s: the node stays locked", request)
-	require.Less(t, status, http.StatusMultipleChoices, "%s: %s", request, text)
-	if text == "" {
+	var r harness.Response
+	harness.Eventually(t, func() bool {
+		r = i.api.Do(t, request, body)
+		return r.Status != http.StatusConflict
+	}, "%s: the node stays locked", request)
+	require.Less(t, r.Status, http.StatusMultipleChoices, "%s: %s", request, r.Text)
+	if r.Text == "" {
 		return document{}
 	}
-	return parse(t, text)
-}
-
-func (i *ironic) send(t *testing.T, request string, body any) (int, string) {
-	t.Helper()
-	method, path, _ := strings.Cut(request, " ")
-	var content io.Reader
-	if body != nil {
-		content = strings.NewReader(toJSON(t, body))
-	}
-	r, err := http.NewRequestWithContext(t.Context(), method, i.url+"/v1"+path, content)
-	require.NoError(t, err)
-	r.Header.Set("Content-Type", "application/json")
-	r.Header.Set("X-OpenStack-Ironic-API-Version", "1.82")
-	response, err := (&http.Client{Timeout: waitTimeout}).Do(r)
-	require.NoError(t, err)
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(t, err)
-	return response.StatusCode, string(text)
+	return parse(t, r.Text)
 }
 
 // node is a machine that Ironic manages.
@@ -136,7 +114,7 @@ func (n *node) waitIdle(t *testing.T) (state document) {
 	poll.Until(t, func() bool {
 		state = n.call(t, "GET", nil)
 		return state.at("reservation") == nil
-	}, waitTimeout, 3*pollInterval, "the conductor does not finish")
+	}, harness.Timeout, 300*time.Millisecond, "the conductor does not finish")
 	return state
 }
 
@@ -153,7 +131,7 @@ func (n *node) change(t *testing.T, state string, target any) document {
 func (n *node) provision(t *testing.T, verb, want string) {
 	t.Helper()
 	n.call(t, "PUT /states/provision", object{"target": verb})
-	poll.Until(t, func() bool { return n.isIn(t, want) }, waitTimeout, pollInterval, "the node does not become %s", want)
+	harness.Eventually(t, func() bool { return n.isIn(t, want) }, "the node does not become %s", want)
 }
 
 // isIn reports whether the node rests in a provision state. It fails the test if the node has an error.

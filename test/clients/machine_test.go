@@ -3,12 +3,9 @@ package clients
 import (
 	"fmt"
 	"net/http"
-	"net/http/httptest"
-	"net/url"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -23,8 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // These match the files in testdata.
@@ -46,11 +42,8 @@ type machine struct {
 	virt    kubevirtclient.Interface
 }
 
-// replica is a running server.
-type replica struct {
-	e2e.Endpoint
-	log *e2e.Log
-}
+// replica is a running server. Its client is logged in as the administrator.
+type replica struct{ harness.Server }
 
 type vmOption func(*virtv1.VirtualMachine)
 
@@ -107,12 +100,12 @@ func startMachine(t testing.TB, options ...vmOption) *machine {
 // serve starts a replica that reaches the cluster at apiURL.
 func (m *machine) serve(t testing.TB, apiURL string, env ...string) replica {
 	t.Helper()
-	kubeconfig, err := m.cluster.Kubeconfig()
-	require.NoError(t, err)
-	process, endpoint := e2e.Serving(t, env, "--namespace", namespace,
-		"--config", writeFile(t, "config.yaml", readFile(t, "testdata/config.yaml")),
-		"--kubeconfig", writeFile(t, "kubeconfig", strings.ReplaceAll(string(kubeconfig), m.cluster.URL(), apiURL)))
-	return replica{endpoint, process.Log}
+	api := m.cluster.RESTConfig()
+	api.Host = apiURL
+	server := harness.Product(t).Serve(t, env, "--namespace", namespace,
+		"--config", harness.File(t, readFile(t, "testdata/config.yaml")), "--kubeconfig", harness.KubeconfigFile(t, api))
+	server.Client = server.As(username, password)
+	return replica{server}
 }
 
 // address returns HOST:PORT.
@@ -121,21 +114,19 @@ func (r replica) address() string { return strings.TrimPrefix(r.URL, "https://")
 // get reads a resource below the service root, without any of the clients.
 func (r replica) get(t *testing.T, path string) document {
 	t.Helper()
-	status, body := r.Do(t, url.UserPassword(username, password), "GET "+path, "")
-	require.Equal(t, http.StatusOK, status, body)
-	return parse(t, body)
+	return parse(t, r.Get(t, "/redfish/v1"+path).Text)
 }
 
 // reset prepares a power state, without any of the clients.
 func (r replica) reset(t *testing.T, resetType string) {
 	t.Helper()
-	status, body := r.Do(t, url.UserPassword(username, password), "POST "+systemPath+"/Actions/ComputerSystem.Reset", toJSON(t, object{"ResetType": resetType}))
-	require.Equal(t, http.StatusNoContent, status, body)
+	response := r.Do(t, "POST "+systemURI+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType})
+	require.Equal(t, http.StatusNoContent, response.Status, response.Text)
 }
 
 // resets returns the reset types that clients have sent.
 func (r replica) resets() (sent []any) {
-	for _, record := range r.log.Records("audit") {
+	for _, record := range r.Log.Records("audit") {
 		if resetType, ok := record["reset"]; ok {
 			sent = append(sent, resetType)
 		}
@@ -171,7 +162,7 @@ func (m *machine) requireOff(t *testing.T) {
 
 func (m *machine) waitOff(t *testing.T) {
 	t.Helper()
-	poll.Until(t, func() bool { return m.vmi(t) == nil && m.get(t, systemPath).at("PowerState") == "Off" }, waitTimeout, pollInterval, "the VM does not stop")
+	harness.Eventually(t, func() bool { return m.vmi(t) == nil && m.get(t, systemPath).at("PowerState") == "Off" }, "the VM does not stop")
 }
 
 // requireRunning requires that the first VMI still runs.
@@ -205,9 +196,9 @@ func (m *machine) boots(t testing.TB) (devices []string) {
 // waitBoots requires the whole boot history, and waits until the VMI of the last boot is Running.
 func (m *machine) waitBoots(t testing.TB, devices ...string) {
 	t.Helper()
-	poll.Until(t, func() bool { return len(m.boots(t)) >= len(devices) }, waitTimeout, pollInterval, "the guest does not boot %v", devices)
+	harness.Eventually(t, func() bool { return len(m.boots(t)) >= len(devices) }, "the guest does not boot %v", devices)
 	require.Equal(t, devices, m.boots(t), m.guestLog(t))
-	poll.Until(t, func() bool { vmi := m.vmi(t); return vmi != nil && vmi.IsRunning() }, waitTimeout, pollInterval, "the VMI does not run")
+	harness.Eventually(t, func() bool { vmi := m.vmi(t); return vmi != nil && vmi.IsRunning() }, "the VMI does not run")
 }
 
 // requireCleanShutdown requires that the guest of the last VMI to end was given the time to shut down.
@@ -220,11 +211,11 @@ func (m *machine) requireCleanShutdown(t *testing.T) {
 // waitEjected waits until the VM has only its root volume and no imported image is left.
 func (m *machine) waitEjected(t *testing.T) {
 	t.Helper()
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		claims, err := m.kube.CoreV1().PersistentVolumeClaims(namespace).List(t.Context(), metav1.ListOptions{})
 		require.NoError(t, err)
 		return len(claims.Items) == 1 && len(m.vm(t).Spec.Template.Spec.Volumes) == 1
-	}, waitTimeout, pollInterval, "the image is not removed")
+	}, "the image is not removed")
 }
 
 // requireStored requires a value on the VM, and that a new replica reports it as a property of the system.
@@ -247,16 +238,12 @@ func (m *machine) loseNode(t *testing.T) (restore func()) {
 		require.NoError(t, err)
 	}
 	setDown("true")
-	poll.Until(t, func() bool { return m.get(t, systemPath).at("Status", "Health") == "Critical" }, waitTimeout, pollInterval, "the lost node is not reported")
+	harness.Eventually(t, func() bool { return m.get(t, systemPath).at("Status", "Health") == "Critical" }, "the lost node is not reported")
 	return func() { setDown("false") }
 }
 
 // serveISO returns the URL of an image whose guest behaves as content says; see guest.ParseContent.
 func serveISO(t *testing.T, content string) string {
 	t.Helper()
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "boot.iso", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT "+content+"\n"+strings.Repeat("\x00", 64<<10)))
-	}))
-	t.Cleanup(server.Close)
-	return server.URL + "/boot.iso"
+	return harness.Serve(t, harness.GuestImage(content).Padded(64<<10)).URL + "/boot.iso"
 }

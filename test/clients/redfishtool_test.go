@@ -4,17 +4,19 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-func (r replica) redfishtool(t *testing.T, args ...string) result {
+func (r replica) redfishtool(t *testing.T, args ...string) *harness.Process {
 	t.Helper()
-	return run(t, python(t, append([]string{installed(t, "usr/bin/redfishtool"), "-r", r.address(), "-S", "Always", "-T", "60"}, args...)...))
+	return harness.Start(t, python(t, append([]string{installed(t, "usr/bin/redfishtool"), "-r", r.address(), "-S", "Always", "-T", "60"}, args...)...))
 }
 
 // redfishtoolAsAdmin requires success and returns the standard output.
 func (r replica) redfishtoolAsAdmin(t *testing.T, args ...string) string {
 	t.Helper()
-	return r.redfishtool(t, append([]string{"-u", username, "-p", password}, args...)...).succeed(t)
+	return stdout(t, r.redfishtool(t, append([]string{"-u", username, "-p", password}, args...)...))
 }
 
 func (r replica) redfishtoolSystem(t *testing.T, args ...string) string {
@@ -67,14 +69,16 @@ func TestRedfishtoolReadsLogs(t *testing.T) {
 func TestRedfishtoolUsesSessions(t *testing.T) {
 	m := newMachine(t)
 	session := parse(t, m.redfishtoolAsAdmin(t, "SessionService", "login"))
-	withToken := func(args ...string) result {
+	withToken := func(args ...string) *harness.Process {
 		return m.redfishtool(t, append([]string{"-A", "Session", "-t", session.at("X-Auth-Token").(string)}, args...)...)
 	}
-	withToken("Systems", "-I", systemID, "reset", "On").succeed(t)
+	withToken("Systems", "-I", systemID, "reset", "On").Finish(t, 0)
 	m.waitBoots(t, "root")
-	require.Contains(t, withToken("SessionService", "Sessions", "list").succeed(t), session.at("SessionId"))
-	withToken("SessionService", "logout", "-l", session.at("SessionLocation").(string)).succeed(t)
-	require.Contains(t, withToken("Systems", "-I", systemID, "reset", "ForceOff").stderr, "401")
+	require.Contains(t, stdout(t, withToken("SessionService", "Sessions", "list")), session.at("SessionId"))
+	withToken("SessionService", "logout", "-l", session.at("SessionLocation").(string)).Finish(t, 0)
+	refused := withToken("Systems", "-I", systemID, "reset", "ForceOff")
+	refused.Exit(t)
+	require.Contains(t, refused.Log.String(), "401")
 	m.requireRunning(t)
 
 	m.redfishtoolAsAdmin(t, "-A", "Session", "Systems", "list")
