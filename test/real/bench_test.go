@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // maxRatio limits the product's time, relative to doing without it.
@@ -43,9 +45,7 @@ func median(values []float64) float64 { return slices.Sorted(slices.Values(value
 // pollUntil is await for a wait that is timed.
 func pollUntil(t testing.TB, what string, done func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(timeout); !done(); time.Sleep(20 * time.Millisecond) {
-		require.True(t, time.Now().Before(deadline), "timed out waiting for %s", what)
-	}
+	poll.Until(t, done, timeout, 20*time.Millisecond, "timed out waiting for %s", what)
 }
 
 // awaitNoVMI keeps KubeVirt's cleanup out of the next round.

@@ -6,9 +6,7 @@ import (
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,6 +14,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -94,7 +94,7 @@ func BenchmarkThreeUploads(b *testing.B) {
 	create(b, u.namespace, fmt.Sprintf(controlPlaneManifest, u.bmc))
 	kubectl(b, "-n", u.namespace, "wait", "vcp/etcd", "--for=condition=Provisioned", "--timeout", timeout.String())
 	peak := u.boot("etcd", func() {})
-	run(b, "kubevirt-redfish", "power", "off", "etcd", "-n", u.namespace, "--all", "--force", "--insecure")
+	shell.Run(b, "kubevirt-redfish", "power", "off", "etcd", "-n", u.namespace, "--all", "--force", "--insecure")
 
 	sent := u.takeTransfers(3)
 	lastStart := slices.MaxFunc(sent, func(a, b transfer) int { return a.start.Compare(b.start) }).start
@@ -124,11 +124,9 @@ func newUploadBench(b *testing.B) *uploadBench {
 	b.Helper()
 	u := &uploadBench{cluster: newClusterWithConfig(b, gatesOff, "datavolume: {storage_class: lab-block}"), b: b, transfers: make(chan transfer, 100)}
 	u.file = largeInstaller(b)
-	u.caFile = tempFile(b, kubectl(b, "-n", "cdi", "get", "configmap/cdi-uploadproxy-signer-bundle", "-o", `jsonpath={.data.ca-bundle\.crt}`))
+	u.caFile = harness.File(b, kubectl(b, "-n", "cdi", "get", "configmap/cdi-uploadproxy-signer-bundle", "-o", `jsonpath={.data.ca-bundle\.crt}`))
 	u.target = kubectl(b, "-n", "cdi", "get", "pods", "-l", "cdi.kubevirt.io=cdi-uploadproxy", "-o", "jsonpath={.items[0].status.podIP}:8443")
-	server := httptest.NewServer(http.HandlerFunc(u.tunnel))
-	b.Cleanup(server.Close)
-	u.tunnelURL = server.URL
+	u.tunnelURL = harness.Serve(b, http.HandlerFunc(u.tunnel)).URL
 	return u
 }
 
@@ -181,8 +179,8 @@ func (u *uploadBench) takeTransfers(n int) (transfers []transfer) {
 func (u *uploadBench) boot(target string, observe func()) float64 {
 	u.b.Helper()
 	args := []string{"boot", target, "-n", u.namespace, "--bmc-url", u.bmc, "--iso", u.file, "--uploadproxy-url", uploadProxyURL, "--uploadproxy-ca-file", u.caFile}
-	cmd := exec.CommandContext(u.b.Context(), "kubevirt-redfish", append(args, u.loginFlags(u.b)...)...)
-	cmd.Env = append(os.Environ(), "HTTPS_PROXY="+u.tunnelURL, "NO_PROXY=10.96.0.0/16")
+	tunneled := shell.With("HTTPS_PROXY="+u.tunnelURL, "NO_PROXY=10.96.0.0/16")
+	cmd := tunneled.Command(u.b.Context(), "kubevirt-redfish", append(args, u.loginFlags(u.b)...)...)
 	var output strings.Builder
 	cmd.Stdout, cmd.Stderr = &output, &output
 	require.NoError(u.b, cmd.Start())
@@ -204,8 +202,8 @@ func (u *uploadBench) startManually(v *vm) {
 	b := u.b
 	create(b, v.namespace, manualVolume)
 	kubectl(b, "-n", v.namespace, "wait", "dv/manual", "--for=jsonpath={.status.phase}=UploadReady", "--timeout", timeout.String())
-	token := kubectl(b, "-n", v.namespace, "create", "--validate=false", "-f", tempFile(b, manualToken), "-o", "jsonpath={.status.token}")
-	run(b, "curl", "--silent", "--show-error", "--fail", "--retry", "5", "--http1.1", "--proxy", u.tunnelURL, "--noproxy", "", "--cacert", u.caFile,
+	token := kubectl(b, "-n", v.namespace, "create", "--validate=false", "-f", harness.File(b, manualToken), "-o", "jsonpath={.status.token}")
+	shell.Run(b, "curl", "--silent", "--show-error", "--fail", "--retry", "5", "--http1.1", "--proxy", u.tunnelURL, "--noproxy", "", "--cacert", u.caFile,
 		"--header", "Authorization: Bearer "+token, "--header", "Expect:", "--request", "POST", "--upload-file", u.file, uploadProxyURL+"/v1beta1/upload")
 	kubectl(b, "-n", v.namespace, "patch", "vm", v.name, "--type=json", "-p", manualStart)
 }

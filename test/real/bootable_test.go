@@ -3,7 +3,6 @@ package real
 import (
 	"image"
 	"net/http"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -17,7 +16,7 @@ func debianISO(name string) string { return filepath.Join(labState, "image/debia
 // requireBootFails runs boot, which must fail with the text.
 func (v *vm) requireBootFails(iso, text string) {
 	v.t.Helper()
-	out, err := exec.CommandContext(v.t.Context(), "kubevirt-redfish", v.commandLine("boot", "--iso", iso)...).CombinedOutput()
+	out, err := shell.Command(v.t.Context(), "kubevirt-redfish", v.commandLine("boot", "--iso", iso)...).CombinedOutput()
 	v.t.Logf("%s", out)
 	require.Error(v.t, err)
 	require.Contains(v.t, string(out), text)

@@ -5,13 +5,10 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"fmt"
-	"io"
-	"log"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -19,9 +16,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/util/rand"
-	"k8s.io/client-go/tools/clientcmd"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
@@ -55,6 +52,7 @@ console: {enabled: true} # without the role, until a test binds it
 
 // cluster is the lab, with the product deployed for one top-level test.
 type cluster struct {
+	lab      *harness.Lab
 	virt     kubevirtclient.Interface
 	bmc      string // URL of the product's Service
 	password string // of the user admin
@@ -72,7 +70,7 @@ func newCluster(t testing.TB, disabled gates) *cluster {
 func newClusterWithConfig(t testing.TB, disabled gates, more string) *cluster {
 	t.Helper()
 	c := prepareCluster(t, disabled)
-	run(t, deployScript, tempFile(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)+more))
+	shell.Run(t, deployScript, harness.File(t, fmt.Sprintf(productConfig, c.namespace, c.quotaNamespace, c.caNamespace, password)+more))
 	c.bmc, c.password = serviceURL(t, "https", "kubevirt-redfish"), password
 	return c
 }
@@ -82,7 +80,7 @@ func newClusterWithoutProduct(t testing.TB, disabled gates) *cluster {
 	t.Helper()
 	c := prepareCluster(t, disabled)
 	await(t, "the deletion of earlier tests' control planes", func() string { return kubectl(t, "get", "vcp", "-A", "-o", "name") }, func(names string) bool { return names == "" })
-	t.Cleanup(func() { run(t, deployScript, "../lab/real/config.yaml") })
+	t.Cleanup(func() { shell.Run(t, deployScript, "../lab/real/config.yaml") })
 	kubectl(t, "delete", "-k", "../../manifests/base", "--timeout", timeout.String())
 	return c
 }
@@ -98,11 +96,11 @@ func prepareCluster(t testing.TB, disabled gates) *cluster {
 	if labState == "" {
 		t.Skip("needs the real lab: make test-real")
 	}
-	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
+	lab, err := harness.ConnectLab(os.Getenv("KUBECONFIG"))
 	require.NoError(t, err)
-	config.QPS = -1 // a rate limit would slow the baselines of the benchmarks
 	c := &cluster{
-		virt: kubevirtclient.NewForConfigOrDie(config), namespace: newNamespace(t), quotaNamespace: newNamespace(t), caNamespace: newNamespace(t),
+		lab: lab, virt: kubevirtclient.NewForConfigOrDie(lab.Config),
+		namespace: newNamespace(t), quotaNamespace: newNamespace(t), caNamespace: newNamespace(t),
 	}
 	kubectl(t, "-n", c.caNamespace, "create", "configmap", "ca", "--from-literal", "ca.crt="+c.serveISOs(t))
 	setGates(t, disabled)
@@ -133,49 +131,45 @@ func (c *cluster) serveISOs(t testing.TB) string {
 	})
 	pair, err := tls.X509KeyPair(certificate, key)
 	require.NoError(t, err)
-	serve := func(start func(*httptest.Server)) string {
-		listener, err := net.Listen("tcp", bridgeIP+":0")
-		require.NoError(t, err)
-		server := &httptest.Server{Listener: listener, TLS: &tls.Config{Certificates: []tls.Certificate{pair}}, Config: &http.Server{
-			Handler: http.FileServer(http.Dir(filepath.Join(labState, "image/isos"))), ErrorLog: log.New(io.Discard, "", 0),
-		}}
-		start(server)
-		t.Cleanup(server.Close)
-		return server.URL + "/installer.iso"
-	}
-	c.httpISO, c.httpsISO = serve((*httptest.Server).Start), serve((*httptest.Server).StartTLS)
+	files := http.FileServer(http.Dir(filepath.Join(labState, "image/isos")))
+	secure := newServerAt(t, bridgeIP+":0", files)
+	secure.TLS = &tls.Config{Certificates: []tls.Certificate{pair}}
+	secure.StartTLS()
+	c.httpsISO = secure.URL + "/installer.iso"
+	c.httpISO = serveAt(t, bridgeIP+":0", files) + "/installer.iso"
 	return string(certificate)
+}
+
+// serveAt serves HTTP until the test ends, and returns the URL.
+func serveAt(t testing.TB, address string, handler http.Handler) string {
+	t.Helper()
+	server := newServerAt(t, address, handler)
+	server.Start()
+	return server.URL
+}
+
+// newServerAt is [harness.NewServer] for pods and guests, which cannot reach the test's loopback.
+func newServerAt(t testing.TB, address string, handler http.Handler) *httptest.Server {
+	t.Helper()
+	listener, err := net.Listen("tcp", address)
+	require.NoError(t, err)
+	server := harness.NewServer(t, handler)
+	require.NoError(t, server.Listener.Close())
+	server.Listener = listener
+	return server
 }
 
 // iso is the HTTP URL of another image of test/lab/real/guest/iso.sh.
 func (c *cluster) iso(name string) string { return strings.Replace(c.httpISO, "installer", name, 1) }
 
-// run returns the standard output of a program that has to succeed.
-func run(t testing.TB, program string, args ...string) string {
-	t.Helper()
-	var stderr strings.Builder
-	cmd := exec.Command(program, args...)
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
-	require.NoError(t, err, "%s\n%s%s", cmd, out, &stderr)
-	return string(out)
-}
-
 func kubectl(t testing.TB, args ...string) string {
 	t.Helper()
-	return run(t, "kubectl", args...)
+	return shell.Run(t, "kubectl", args...)
 }
 
 func create(t testing.TB, namespace, manifest string) {
 	t.Helper()
-	kubectl(t, "-n", namespace, "create", "-f", tempFile(t, manifest))
-}
-
-func tempFile(t testing.TB, text string) string {
-	t.Helper()
-	name := filepath.Join(t.TempDir(), "file.yaml")
-	require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
-	return name
+	kubectl(t, "-n", namespace, "create", "-f", harness.File(t, manifest))
 }
 
 // await polls read until done accepts its result, and returns that.
@@ -193,5 +187,5 @@ func await[T any](t testing.TB, what string, read func() T, done func(T) bool) T
 // loginFlags log a command in as admin.
 func (c *cluster) loginFlags(t testing.TB) []string {
 	t.Helper()
-	return []string{"--insecure", "--username", "admin", "--password-file", tempFile(t, c.password)}
+	return []string{"--insecure", "--username", "admin", "--password-file", harness.File(t, c.password)}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os/exec"
 	"slices"
 	"strings"
 	"sync"
@@ -193,9 +192,9 @@ func drainAndUncordon(ctx context.Context, t *testing.T, node string) error {
 	return execute(ctx, t, "kubectl", "uncordon", node)
 }
 
-// execute logs a program's output. Unlike run, it works on any goroutine.
+// execute logs a program's output. Unlike [harness.Shell.Run], it works on any goroutine.
 func execute(ctx context.Context, t *testing.T, program string, args ...string) error {
-	cmd := exec.CommandContext(ctx, program, args...)
+	cmd := shell.Command(ctx, program, args...)
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s\n%s", cmd, out)
 	if err != nil {
@@ -217,7 +216,7 @@ func (p *controlPlane) install(t *testing.T) {
 		kubectl(t, "-n", p.namespace, "delete", "services", "--all") // their addresses are fixed
 	})
 	require.NoError(t, p.wait(t.Context(), t, "condition=Provisioned"))
-	run(t, "kubevirt-redfish", "boot", "etcd", "-n", p.namespace, "--iso", p.httpISO, "--insecure", "--timeout", timeout.String())
+	shell.Run(t, "kubevirt-redfish", "boot", "etcd", "-n", p.namespace, "--iso", p.httpISO, "--insecure", "--timeout", timeout.String())
 	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))
 	for i := range etcdIPs {
 		require.Equal(t, []string{"boot installer uefi", "installed", "boot system uefi"}, p.member(t, i).bootLog())

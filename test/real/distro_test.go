@@ -76,7 +76,7 @@ func serveMirror(t *testing.T) string {
 // command runs a command of the product on the VM, and returns its output.
 func (v *vm) command(args ...string) string {
 	v.t.Helper()
-	output := run(v.t, "kubevirt-redfish", v.commandLine(args...)...)
+	output := shell.Run(v.t, "kubevirt-redfish", v.commandLine(args...)...)
 	v.t.Log(output)
 	return output
 }

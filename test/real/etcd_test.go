@@ -1,7 +1,6 @@
 package real
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +8,8 @@ import (
 	"net/http"
 	"slices"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var (
@@ -99,21 +100,13 @@ func etcdBroadcast(ctx context.Context, enough int, method string, body object) 
 }
 
 func etcdCall(ctx context.Context, ip, method string, body object, result any) error {
-	payload, err := json.Marshal(body)
+	member := harness.Client{URL: "http://" + ip + ":2379/v3/", HTTP: etcdClient}
+	response, err := member.Send(ctx, "POST "+method, body)
 	if err != nil {
 		return err
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+ip+":2379/v3/"+method, bytes.NewReader(payload))
-	if err != nil {
-		return err
+	if response.Status != http.StatusOK {
+		return fmt.Errorf("%s%s: %d %s", member.URL, method, response.Status, response.Text)
 	}
-	response, err := etcdClient.Do(request)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = response.Body.Close() }()
-	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("%s: %s", request.URL, response.Status)
-	}
-	return json.NewDecoder(response.Body).Decode(result)
+	return json.Unmarshal([]byte(response.Text), result)
 }

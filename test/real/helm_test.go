@@ -2,7 +2,6 @@ package real
 
 import (
 	"net/http"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -52,7 +51,8 @@ func TestGuestKeepsRunningThroughHelmUpgradeAndUninstall(t *testing.T) {
 	requireDoctorPasses(t)
 
 	runHelm(t, "upgrade", "bmc", chartDir, "--reuse-values", "--set", "image.tag=next")
-	await(t, "the old pods to end", func() string { return releaseImages(t) }, func(images string) bool { return images == strings.Repeat(productImage+":next\n", 4) })
+	upgraded := strings.TrimSpace(strings.Repeat(productImage+":next\n", 4))
+	await(t, "the old pods to end", func() string { return releaseImages(t) }, func(images string) bool { return images == upgraded })
 	require.Equal(t, "On", v.system().PowerState)
 	require.Equal(t, certificate, releaseSecret(t, "kubevirt-redfish-tls", "tls.crt"))
 	v.requireGuarded()
@@ -72,9 +72,9 @@ func TestGuestKeepsRunningThroughHelmUpgradeAndUninstall(t *testing.T) {
 // runHelm waits for the release's objects.
 func runHelm(t *testing.T, args ...string) string {
 	t.Helper()
-	path, err := helm.Path()
+	path, err := harness.Helm()
 	require.NoError(t, err)
-	return run(t, path, append(args, "--namespace", releaseNamespace, "--wait", "--timeout", timeout.String())...)
+	return shell.Run(t, path, append(args, "--namespace", releaseNamespace, "--wait", "--timeout", timeout.String())...)
 }
 
 func releaseSecret(t *testing.T, name, key string) string {
@@ -91,7 +91,7 @@ func releaseImages(t *testing.T) string {
 // requireDoctorPasses allows only the warnings about the controller, which is not limited to namespaces, and the lab's emulation.
 func requireDoctorPasses(t *testing.T) {
 	t.Helper()
-	report := run(t, "kubevirt-redfish", "doctor")
+	report := shell.Run(t, "kubevirt-redfish", "doctor")
 	require.Equal(t, []string{"Warning     controller-scope:", "Warning     kubevirt:"}, regexp.MustCompile(`(?m)^(Failed|Warning|NotChecked) +\S+`).FindAllString(report, -1), report)
 	require.Contains(t, report, "A dry-run eviction reached the guard")
 	require.Contains(t, report, "the built-in importer has its permissions")
@@ -101,8 +101,8 @@ func requireDoctorPasses(t *testing.T) {
 func (v *vm) requireGuarded() {
 	v.t.Helper()
 	pod := kubectl(v.t, "-n", v.namespace, "get", "pods", "-l", kubevirtv1.CreatedByLabel+"="+string(v.vmi().UID), "-o", "jsonpath={.items[0].metadata.name}")
-	eviction := tempFile(v.t, `{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "`+pod+`"}}`)
-	out, err := exec.Command("kubectl", "create", "--raw", "/api/v1/namespaces/"+v.namespace+"/pods/"+pod+"/eviction?dryRun=All", "-f", eviction).CombinedOutput()
+	eviction := harness.File(v.t, `{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "`+pod+`"}}`)
+	out, err := shell.Command(v.t.Context(), "kubectl", "create", "--raw", "/api/v1/namespaces/"+v.namespace+"/pods/"+pod+"/eviction?dryRun=All", "-f", eviction).CombinedOutput()
 	require.Error(v.t, err)
 	require.Contains(v.t, string(out), `admission webhook "guard.kubevirt-redfish.io" denied the request`)
 }
@@ -110,7 +110,7 @@ func (v *vm) requireGuarded() {
 // install runs an installer's flow once the VM is served, and requires the guest to end up in the installed system.
 func (v *vm) install(media object, firmware string) {
 	v.t.Helper()
-	await(v.t, "the system", func() int { status, _ := v.request(http.MethodGet, "", nil); return status }, func(status int) bool { return status != http.StatusNotFound })
+	await(v.t, "the system", func() int { return v.request(http.MethodGet, "", nil).Status }, func(status int) bool { return status != http.StatusNotFound })
 	v.bootOnce(media)
 	v.awaitAgent("system")
 	require.Equal(v.t, []string{"boot installer " + firmware, "installed", "boot system " + firmware}, v.bootLog())

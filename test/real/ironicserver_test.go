@@ -1,19 +1,17 @@
 package real
 
 import (
-	"bytes"
-	"encoding/json"
 	"io"
 	"net"
 	"net/http"
-	"net/http/httptest"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -23,6 +21,12 @@ const (
 	ironicFilesAddress = bridgeIP + ":6180"
 )
 
+var ironicAPI = harness.Client{
+	URL:    "http://" + ironicAddress + "/v1",
+	Header: http.Header{"X-Openstack-Ironic-Api-Version": {"1.96"}},
+	HTTP:   &http.Client{Timeout: timeout},
+}
+
 // startIronic runs Ironic until the test ends. Its log stays among the lab's logs, and has every Redfish request.
 func startIronic(t *testing.T) {
 	t.Helper()
@@ -31,20 +35,16 @@ func startIronic(t *testing.T) {
 	log, err := os.Create(filepath.Join(labState, "logs", t.Name()+".log"))
 	require.NoError(t, err)
 	t.Logf("Ironic's log: %s", log.Name())
-	cmd := exec.CommandContext(t.Context(), ironicScripts+"run.sh", labState, dir)
+	cmd := shell.Command(t.Context(), ironicScripts+"run.sh", labState, dir)
 	cmd.Stdout = log
 	cmd.Stderr = log
-	require.NoError(t, cmd.Start())
+	process := harness.Start(t, cmd)
 	require.NoError(t, log.Close())
-	exited := make(chan error, 1)
-	go func() { exited <- cmd.Wait() }()
-	t.Cleanup(func() { t.Logf("Ironic has exited: %v", <-exited) })
 
 	// The API listens before the conductor has registered its drivers.
 	await(t, "Ironic's conductor", func() string {
-		require.Empty(t, exited, "Ironic has exited")
-		_, text, _ := ironicRequest(t, http.MethodGet, "/drivers", nil)
-		return text
+		require.False(t, process.HasExited(), "Ironic has exited")
+		return ironicAPI.Try(t, "GET /drivers", nil).Text
 	}, func(drivers string) bool { return strings.Contains(drivers, "redfish") })
 }
 
@@ -63,46 +63,11 @@ func serveIronicFiles(t *testing.T, dir string) {
 	serveAt(t, ironicFilesAddress, mux)
 }
 
-// serveAt serves HTTP until the test ends, at an address that guests know in advance.
-func serveAt(t *testing.T, address string, handler http.Handler) {
-	t.Helper()
-	listener, err := net.Listen("tcp", address)
-	require.NoError(t, err)
-	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: handler}}
-	server.Start()
-	t.Cleanup(server.Close)
-}
-
-// ironicRequest returns the status and the body of the response.
-func ironicRequest(t testing.TB, method, path string, body any) (int, string, error) {
-	t.Helper()
-	var payload bytes.Buffer
-	if body != nil {
-		require.NoError(t, json.NewEncoder(&payload).Encode(body))
-	}
-	request, err := http.NewRequestWithContext(t.Context(), method, "http://"+ironicAddress+"/v1"+path, &payload)
-	require.NoError(t, err)
-	request.Header.Set("Content-Type", "application/json")
-	request.Header.Set("X-OpenStack-Ironic-API-Version", "1.96")
-	response, err := (&http.Client{Timeout: timeout}).Do(request)
-	if err != nil {
-		return 0, "", err
-	}
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	return response.StatusCode, string(text), err
-}
-
 // ironicCall returns the body of a request that has to succeed. It repeats the request while the node is locked.
 func ironicCall(t testing.TB, method, path string, body any) []byte {
 	t.Helper()
-	var text string
-	status := await(t, "the node's lock", func() (status int) {
-		var err error
-		status, text, err = ironicRequest(t, method, path, body)
-		require.NoError(t, err)
-		return status
-	}, func(status int) bool { return status != http.StatusConflict })
-	require.Less(t, status, http.StatusMultipleChoices, "%s %s: %s", method, path, text)
-	return []byte(text)
+	send := func() harness.Response { return ironicAPI.Do(t, method+" "+path, body) }
+	r := await(t, "the node's lock", send, func(r harness.Response) bool { return r.Status != http.StatusConflict })
+	require.Less(t, r.Status, http.StatusMultipleChoices, "%s %s: %s", method, path, r.Text)
+	return []byte(r.Text)
 }

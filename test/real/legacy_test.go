@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
@@ -13,7 +15,7 @@ func TestLegacyInstallationNeedsOnlyTheImage(t *testing.T) {
 	c := newClusterWithoutProduct(t, gatesOn)
 	role, err := os.ReadFile("../e2e/testdata/documented-clusterrole.yaml")
 	require.NoError(t, err)
-	manifests := tempFile(t, strings.Replace(string(role), "name: documented", "name: kubevirt-redfish-role", 1)) + ",../e2e/testdata/documented-installation.yaml"
+	manifests := harness.File(t, strings.Replace(string(role), "name: documented", "name: kubevirt-redfish-role", 1)) + ",../e2e/testdata/documented-installation.yaml"
 	kubectl(t, "create", "namespace", vmNamespace)
 	t.Cleanup(func() { kubectl(t, "delete", "namespace", vmNamespace) })
 	kubectl(t, "create", "-f", manifests)

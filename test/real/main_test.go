@@ -6,18 +6,21 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
 	"syscall"
 	"testing"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // insideVariable names the lab's state directory in the second run of the test binary, the one inside the lab's network.
 const insideVariable = "LAB_REAL_INSIDE"
 
 var labState = os.Getenv(insideVariable)
+
+// shell runs programs inside the lab. Unlike [harness.Lab.Shell], it keeps the environment of `lab exec`, whose PATH has
+// kubectl and the deployed product, and it builds nothing: the lab's network cannot download modules.
+var shell = harness.Host("KUBECONFIG=" + os.Getenv("KUBECONFIG"))
 
 func TestMain(m *testing.M) {
 	running := os.Getenv("LAB_REAL_STATE")
@@ -30,7 +33,7 @@ func TestMain(m *testing.M) {
 	var err error
 	if running == "" {
 		err = runInNewLab()
-	} else if err = lab("deploy", running); err == nil {
+	} else if err = runLab("deploy", running); err == nil {
 		err = runInside(running)
 	}
 	if err != nil {
@@ -44,10 +47,10 @@ func runInNewLab() error {
 	if err != nil {
 		return err
 	}
-	if err = lab("up", state, "--real"); err == nil {
+	if err = runLab("up", state, "--real"); err == nil {
 		err = runInside(state)
 	}
-	if err = errors.Join(err, lab("down", state)); err != nil {
+	if err = errors.Join(err, runLab("down", state)); err != nil {
 		return fmt.Errorf("%w (the lab's logs are in %s)", err, state)
 	}
 	return os.RemoveAll(state)
@@ -58,14 +61,14 @@ func runInside(state string) error {
 	if err != nil {
 		return err
 	}
-	helmPath, err := helm.Path() // the lab's network cannot download modules
+	helmPath, err := harness.Helm() // the lab's network cannot download modules
 	if err != nil {
 		return err
 	}
 	if err := buildImages(state); err != nil {
 		return err
 	}
-	return lab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state, "HELM=" + helmPath}, os.Args...)...)
+	return runLab("exec", state, append([]string{"env", "--chdir", dir, insideVariable + "=" + state, "HELM=" + helmPath}, os.Args...)...)
 }
 
 // buildImages has to run outside the lab's network, because it downloads packages.
@@ -74,15 +77,13 @@ func buildImages(state string) error {
 	if distroSelected {
 		scripts = distroScripts
 	}
-	cmd := exec.CommandContext(context.Background(), scripts+"build.sh", state)
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", cmd, err, out)
-	}
-	return nil
+	_, err := harness.Host().Output(context.Background(), scripts+"build.sh", state)
+	return err
 }
 
-func lab(command, state string, args ...string) error {
-	cmd := exec.CommandContext(context.Background(), "go", append([]string{"run", "-C", "../lab", "./cmd/lab", command, "--state", state}, args...)...)
+// runLab shows the output as it comes, unlike [harness.LabCommand], because it includes that of the tests.
+func runLab(command, state string, args ...string) error {
+	cmd := harness.Host().Command(context.Background(), "go", append([]string{"run", "-C", "../lab", "./cmd/lab", command, "--state", state}, args...)...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("lab %s: %w", command, err)

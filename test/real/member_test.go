@@ -2,7 +2,6 @@ package real
 
 import (
 	"fmt"
-	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,19 +19,19 @@ func TestEjectWaitsUntilAMemberRunsFromItsDiskWithGatesOff(t *testing.T) {
 	c := newCluster(t, gatesOff)
 	create(t, c.namespace, fmt.Sprintf(unreadyControlPlane, c.bmc))
 	kubectl(t, "-n", c.namespace, "wait", "vcp/single", "--for=condition=Provisioned", "--timeout", timeout.String())
-	run(t, "kubevirt-redfish", "boot", "single", "-n", c.namespace, "--iso", c.httpISO, "--insecure", "--timeout", timeout.String())
+	shell.Run(t, "kubevirt-redfish", "boot", "single", "-n", c.namespace, "--iso", c.httpISO, "--insecure", "--timeout", timeout.String())
 	v := &vm{t, c, c.namespace, "single-0"}
 	eject := []string{"eject", "single", "-n", c.namespace, "--insecure"}
 
 	await(t, "the first boot", v.installerBoot, func(r record.Installation) bool { return r.VMI != "" })
-	out, err := exec.Command("kubevirt-redfish", eject...).CombinedOutput()
+	out, err := shell.Command(t.Context(), "kubevirt-redfish", eject...).CombinedOutput()
 	require.Error(t, err)
 	require.Contains(t, string(out), "may still need the image")
 
 	installation := await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
 	require.EqualValues(t, v.vmi().UID, installation.VMI)
 	require.False(t, v.system().Status.Conditions.mention("not reachable"), "a failing probe is no lost node")
-	require.Contains(t, run(t, "kubevirt-redfish", eject...), "ejected")
+	require.Contains(t, shell.Run(t, "kubevirt-redfish", eject...), "ejected")
 	v.requireNewSystem("boot installer uefi", "installed", "boot system uefi")
 	require.Len(t, v.serialLogs(), 1, "a blank disk comes first, so the reboot needs no new VMI")
 }

@@ -7,9 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"slices"
 	"strings"
@@ -224,13 +222,9 @@ func serveStalledISO(t testing.TB) *stalledISO {
 	t.Helper()
 	image, err := os.ReadFile(installerISO())
 	require.NoError(t, err)
-	listener, err := net.Listen("tcp", bridgeIP+":0")
-	require.NoError(t, err)
 	ctx, resume := context.WithCancel(t.Context())
-	s := &stalledISO{url: "http://" + listener.Addr().String() + "/installer.iso", resume: resume, resumed: ctx.Done(), image: bytes.NewReader(image)}
-	server := &httptest.Server{Listener: listener, Config: &http.Server{Handler: s}}
-	server.Start()
-	t.Cleanup(server.Close)
+	s := &stalledISO{resume: resume, resumed: ctx.Done(), image: bytes.NewReader(image)}
+	s.url = serveAt(t, bridgeIP+":0", s) + "/installer.iso"
 	return s
 }
 

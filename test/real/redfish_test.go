@@ -1,16 +1,16 @@
 package real
 
 import (
-	"bytes"
 	"crypto/tls"
 	"encoding/json"
 	"fmt"
-	"io"
 	"net/http"
 	"strings"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 type object = map[string]any
@@ -39,38 +39,26 @@ type messages []struct{ Message string }
 
 func (m messages) mention(text string) bool { return strings.Contains(fmt.Sprint(m), text) }
 
+// bmcClient keeps its connections, so that the benchmarks time no handshake.
 var bmcClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
-// request returns the status and the body of the response. A relative path is below the VM's ComputerSystem.
-func (v *vm) request(method, path string, body object) (int, string) {
+// request logs in as admin. A relative path is below the VM's ComputerSystem.
+func (v *vm) request(method, path string, body any) harness.Response {
 	v.t.Helper()
 	if !strings.HasPrefix(path, "/") {
 		path = strings.TrimSuffix("/redfish/v1/Systems/"+v.namespace+"."+v.name+"/"+path, "/")
 	}
-	var payload bytes.Buffer
-	if body != nil {
-		require.NoError(v.t, json.NewEncoder(&payload).Encode(body))
-	}
-	request, err := http.NewRequest(method, v.cluster.bmc+path, &payload)
-	require.NoError(v.t, err)
-	request.SetBasicAuth("admin", v.cluster.password)
-	request.Header.Set("Content-Type", "application/json")
-	response, err := bmcClient.Do(request)
-	require.NoError(v.t, err)
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(v.t, err)
-	return response.StatusCode, string(text)
+	return harness.Client{URL: v.cluster.bmc, HTTP: bmcClient}.As("admin", v.cluster.password).Do(v.t, method+" "+path, body)
 }
 
 // call is a request that has to succeed.
-func (v *vm) call(method, path string, body object) resource {
+func (v *vm) call(method, path string, body any) resource {
 	v.t.Helper()
-	status, text := v.request(method, path, body)
-	require.Less(v.t, status, http.StatusMultipleChoices, "%s %s: %s", method, path, text)
+	response := v.request(method, path, body)
+	require.Less(v.t, response.Status, http.StatusMultipleChoices, "%s %s: %s", method, path, response.Text)
 	var r resource
-	if text != "" {
-		require.NoError(v.t, json.Unmarshal([]byte(text), &r))
+	if response.Text != "" {
+		require.NoError(v.t, json.Unmarshal([]byte(response.Text), &r))
 	}
 	return r
 }

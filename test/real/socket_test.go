@@ -11,8 +11,9 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/tools/clientcmd"
 	clientwebsocket "k8s.io/client-go/transport/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // socket is the client's end of a console. It reads in the background, so that it answers pings.
@@ -43,10 +44,8 @@ func newSocket(t testing.TB, conn *websocket.Conn) *socket {
 // dialBMC opens a WebSocket of the product, with BMC credentials alone.
 func (c *cluster) dialBMC(t testing.TB, url string) *socket {
 	t.Helper()
-	login := http.Request{Header: http.Header{}}
-	login.SetBasicAuth("admin", c.password)
 	dialer := websocket.Dialer{TLSClientConfig: bmcClient.Transport.(*http.Transport).TLSClientConfig, HandshakeTimeout: time.Minute}
-	conn, response, err := dialer.DialContext(t.Context(), strings.Replace(url, "http", "ws", 1), login.Header)
+	conn, response, err := dialer.DialContext(t.Context(), strings.Replace(url, "http", "ws", 1), harness.Basic("admin", c.password))
 	require.NoError(t, err, "%s: %+v", url, response)
 	require.NoError(t, response.Body.Close())
 	return newSocket(t, conn)
@@ -55,8 +54,7 @@ func (c *cluster) dialBMC(t testing.TB, url string) *socket {
 // dialKubeVirt opens a subresource of the VMI as virtctl does.
 func (v *vm) dialKubeVirt(t testing.TB, subresource string) *socket {
 	t.Helper()
-	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
-	require.NoError(t, err)
+	config := v.cluster.lab.Config
 	transport, holder, err := clientwebsocket.RoundTripperFor(config)
 	require.NoError(t, err)
 	url := config.Host + "/apis/subresources.kubevirt.io/v1/namespaces/" + v.namespace + "/virtualmachineinstances/" + v.name + "/" + subresource

@@ -30,9 +30,9 @@ func testSecureBootChange(t *testing.T, c *cluster) {
 	v.resetUntil("On", "On")
 	v.resetUntil("ForceOff", "Off")
 
-	status, body := v.request(http.MethodPatch, "SecureBoot", object{"SecureBootEnable": true})
-	require.Equal(t, http.StatusConflict, status, body)
-	require.Contains(t, body, "persistent-state-for")
+	refusal := v.request(http.MethodPatch, "SecureBoot", object{"SecureBootEnable": true})
+	require.Equal(t, http.StatusConflict, refusal.Status, refusal.Text)
+	require.Contains(t, refusal.Text, "persistent-state-for")
 	require.False(t, v.call(http.MethodGet, "SecureBoot", nil).SecureBootEnable)
 
 	kubectl(t, "-n", v.namespace, "delete", "pvc", "-l", "persistent-state-for="+v.name, "--timeout", timeout.String())
@@ -91,9 +91,9 @@ func testLibvirtError(t *testing.T, c *cluster) {
 func testUntrustedCertificate(t *testing.T, c *cluster) {
 	v := c.newVM(t, vmOptions{})
 	v.call(http.MethodPatch, "VirtualMedia/Cd", object{"VerifyCertificate": true})
-	status, body := v.request(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", object{"Image": c.httpsISO})
-	require.Equal(t, http.StatusBadRequest, status, body)
-	require.Contains(t, body, "not signed by a trusted CA")
+	refusal := v.request(http.MethodPost, "VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", object{"Image": c.httpsISO})
+	require.Equal(t, http.StatusBadRequest, refusal.Status, refusal.Text)
+	require.Contains(t, refusal.Text, "not signed by a trusted CA")
 }
 
 func unhealthyBecause(cause string) func(resource) bool {

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
@@ -43,23 +43,23 @@ grep -q 'KubeVirt.BootImage' report.yaml && echo has the log
 // The tutorial runs with the feature gates off, as OpenShift Virtualization and Harvester ship.
 func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	c := newClusterWithoutProduct(t, gatesOff)
-	helmPath, err := helm.Path()
+	helmPath, err := harness.Helm()
 	require.NoError(t, err)
 	t.Cleanup(func() {
-		run(t, helmPath, "uninstall", tutorialRelease, "-n", tutorialRelease, "--ignore-not-found", "--wait")
+		shell.Run(t, helmPath, "uninstall", tutorialRelease, "-n", tutorialRelease, "--ignore-not-found", "--wait")
 		kubectl(t, "delete", "namespace", tutorialNamespace, tutorialRelease, "--ignore-not-found", "--timeout", timeout.String())
 	})
 	installed := &vm{t, c, tutorialNamespace, "vm-1"}
 	runTutorial(t, helmPath, installed)
 	installed.awaitAgent("system")
 	require.Equal(t, oneInstallation, installed.bootLog())
-	require.Regexp(t, `(?m)^vm-1 +On `, run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
+	require.Regexp(t, `(?m)^vm-1 +On `, shell.Run(t, "kubevirt-redfish", "list", "-n", tutorialNamespace))
 
 	t.Run("ui logs in through a forwarded port", func(t *testing.T) {
-		tutorial.Shell{Dir: t.TempDir()}.Run(t, tutorial.Step{Script: followLoginLink, Output: "...\n\"PowerState\":\"On\"\n"})
+		tutorial.Shell{Dir: t.TempDir(), Env: shell.Env}.Run(t, tutorial.Step{Script: followLoginLink, Output: "...\n\"PowerState\":\"On\"\n"})
 	})
 	t.Run("a report has the server's log, but not the password", func(t *testing.T) {
-		tutorial.Shell{Dir: t.TempDir()}.Run(t, tutorial.Step{Script: searchReport, Output: "...\nhas the log\n"})
+		tutorial.Shell{Dir: t.TempDir(), Env: shell.Env}.Run(t, tutorial.Step{Script: searchReport, Output: "...\nhas the log\n"})
 	})
 	t.Run("an interrupted upload leaves a running VM as it was", func(t *testing.T) {
 		v := &vm{t, c, tutorialNamespace, installed.name}
@@ -70,7 +70,7 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	t.Run("WaitForFirstConsumer", func(t *testing.T) {
 		setGates(t, gatesOn)
 		old := strings.Fields(kubectl(t, "-n", tutorialRelease, "get", "pods", "-l", "app.kubernetes.io/component=server", "-o", "name"))
-		run(t, helmPath, "upgrade", tutorialRelease, chartDir, "-n", tutorialRelease, "--reuse-values", "--wait", "--set", "config.datavolume.storage_class=lab-local")
+		shell.Run(t, helmPath, "upgrade", tutorialRelease, chartDir, "-n", tutorialRelease, "--reuse-values", "--wait", "--set", "config.datavolume.storage_class=lab-local")
 		kubectl(t, "-n", tutorialRelease, "rollout", "restart", "deployment/kubevirt-redfish") // the lab does not refresh mounted Secrets
 		kubectl(t, append([]string{"-n", tutorialRelease, "wait", "--for=delete", "--timeout", timeout.String()}, old...)...)
 		t.Run("a VM is installed while off and again while running", func(t *testing.T) { testReinstallationOnLocalStorage(t, c) })
@@ -91,15 +91,15 @@ func runTutorial(t *testing.T, helmPath string, v *vm) {
 	for _, file := range stale {
 		require.NoError(t, os.Remove(file))
 	}
-	shell := tutorial.Shell{Dir: dir, Env: append(os.Environ(), "PATH="+dir+":"+os.Getenv("PATH"))}
+	reader := tutorial.Shell{Dir: dir, Env: shell.With("PATH=" + dir + ":" + os.Getenv("PATH")).Env}
 	for _, step := range tutorial.Read(t, "../../docs/tutorials/install-a-vm.md") {
 		if strings.HasPrefix(step.Script, "kubevirt-redfish eject") { // the page tells the reader to wait
 			await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
 		}
 		if strings.HasPrefix(step.Script, "kubevirt-redfish console") {
-			shell.Watch(t, step)
+			reader.Watch(t, step)
 		} else {
-			shell.Run(t, step)
+			reader.Run(t, step)
 		}
 	}
 }
@@ -131,7 +131,7 @@ func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
 	}
 	require.Equal(t, want, await(t, "the second installation", boots, func(log []string) bool { return len(log) >= len(want) }))
 	require.Contains(t, v.guestLog(), "generation 2")
-	require.Contains(t, run(t, "kubevirt-redfish", "list", "-n", v.namespace), "upload:installer.iso")
+	require.Contains(t, shell.Run(t, "kubevirt-redfish", "list", "-n", v.namespace), "upload:installer.iso")
 	await(t, "only the disk and the second image to remain", func() string {
 		return kubectl(t, "-n", v.namespace, "get", "pvc", "-o", "jsonpath={.items[*].spec.storageClassName}")
 	}, func(classes string) bool { return classes == "lab-local lab-local" })
@@ -140,7 +140,7 @@ func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
 func (v *vm) bootCommand(path string, flags ...string) *exec.Cmd {
 	ctx, cancel := context.WithTimeout(v.t.Context(), timeout)
 	v.t.Cleanup(cancel)
-	return exec.CommandContext(ctx, "kubevirt-redfish", append([]string{"boot", "vm/" + v.name, "-n", v.namespace, "--iso", path}, flags...)...)
+	return shell.Command(ctx, "kubevirt-redfish", append([]string{"boot", "vm/" + v.name, "-n", v.namespace, "--iso", path}, flags...)...)
 }
 
 func (v *vm) bootLocalISO(flags ...string) {

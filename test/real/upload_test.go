@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/upload"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const pinnedUploadManifest = `
@@ -28,9 +28,7 @@ func installerISO() string { return filepath.Join(labState, "image/isos/installe
 // The server relies on the annotation to fill a WaitForFirstConsumer volume before it restarts a VM.
 func TestCDIStoresOnlyACompleteUploadOnTheSelectedNode(t *testing.T) {
 	c := prepareCluster(t, gatesOn)
-	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
-	require.NoError(t, err)
-	client, err := upload.NewClient(t.Context(), config, c.namespace, upload.Options{})
+	client, err := upload.NewClient(t.Context(), c.lab.Config, c.namespace, upload.Options{})
 	require.NoError(t, err)
 	image, err := os.ReadFile(installerISO())
 	require.NoError(t, err)
@@ -41,7 +39,7 @@ func TestCDIStoresOnlyACompleteUploadOnTheSelectedNode(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), timeout)
 			defer cancel()
 			create(t, c.namespace, fmt.Sprintf(pinnedUploadManifest, name, usePopulator))
-			shrinking := tempFile(t, string(image))
+			shrinking := harness.File(t, string(image))
 			err := client.Send(ctx, name, openISO(t, shrinking), func(sent int64) {
 				if sent > int64(len(image)/2) {
 					_ = os.Truncate(shrinking, sent)
