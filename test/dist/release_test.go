@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -24,13 +26,15 @@ var machines = map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AA
 
 func TestRelease(t *testing.T) {
 	url := taggedRepository(t)
-	crane := shell{dir: root}.run(t, "go", "tool", "-C", "tools/dist", "-n", "crane")
-	port := startUntil(t, shell{}.command(t, crane, "registry", "serve", "--address", "127.0.0.1:0"), `serving on port (\d+)\n`)[1]
+	crane := harness.Host().In(root).Run(t, "go", "tool", "-C", "tools/dist", "-n", "crane")
+	port := waitForOutput(t, harness.Isolated(t).Start(t, crane, "registry", "serve", "--address", "127.0.0.1:0"), `serving on port (\d+)\n`)[1]
 	repository := "127.0.0.1:" + port + "/team/kubevirt-redfish"
 
 	checkout := clone(t, url)
-	report := checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64 linux/arm64", "IMAGE="+repository)
-	dist := filepath.Join(checkout.dir, "dist")
+	// With an empty cache, compiling for two platforms can outlast the timeout of Run.
+	report, err := checkout.Output(t.Context(), "make", "dist", "PLATFORMS=linux/amd64 linux/arm64", "IMAGE="+repository)
+	require.NoError(t, err)
+	dist := filepath.Join(checkout.Dir, "dist")
 	image := imageLayout(extract(t, filepath.Join(dist, prefix+"oci.tar")))
 
 	t.Run("checksums cover every file", func(t *testing.T) {
@@ -43,19 +47,19 @@ func TestRelease(t *testing.T) {
 		}
 	})
 	t.Run("the build leaves the checkout clean", func(t *testing.T) {
-		require.Empty(t, checkout.run(t, "git", "status", "--porcelain"))
+		require.Empty(t, checkout.Run(t, "git", "status", "--porcelain"))
 	})
 	for arch := range machines {
 		t.Run("archive for "+arch, func(t *testing.T) {
 			program := filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish")
 			requireLinuxProgram(t, program, arch)
-			requireSBOM(t, filepath.Join(dist, prefix+"linux_"+arch+".cdx.json"), program, checkout.dir)
+			requireSBOM(t, filepath.Join(dist, prefix+"linux_"+arch+".cdx.json"), program, checkout.Dir)
 		})
 		t.Run("image for "+arch, func(t *testing.T) {
 			config, rootDir := image.unpack(t, arch)
 			requireContainerfileLayout(t, config, rootDir)
 			require.Equal(t, version, config.Labels["org.opencontainers.image.version"])
-			require.Equal(t, checkout.run(t, "git", "rev-parse", "HEAD"), config.Labels["org.opencontainers.image.revision"])
+			require.Equal(t, checkout.Run(t, "git", "rev-parse", "HEAD"), config.Labels["org.opencontainers.image.revision"])
 			requireLinuxProgram(t, filepath.Join(rootDir, config.Entrypoint[0]), arch)
 		})
 	}
@@ -64,30 +68,30 @@ func TestRelease(t *testing.T) {
 	})
 	t.Run("another clone pushes the same bytes", func(t *testing.T) {
 		other := clone(t, url)
-		other.run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push IMAGE="$0"`, repository)
-		require.Equal(t, string(readFile(t, dist, "SHA256SUMS")), string(readFile(t, other.dir, "dist/SHA256SUMS")))
-		require.Equal(t, image.index(t).Digest, other.run(t, crane, "digest", repository+":"+version))
-		other.run(t, crane, "validate", "--remote", repository+":"+version)
+		other.Run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push IMAGE="$0"`, repository)
+		require.Equal(t, string(readFile(t, dist, "SHA256SUMS")), string(readFile(t, other.Dir, "dist/SHA256SUMS")))
+		require.Equal(t, image.index(t).Digest, other.Run(t, crane, "digest", repository+":"+version))
+		other.Run(t, crane, "validate", "--remote", repository+":"+version)
 	})
 	t.Run("a failed build keeps the previous files", func(t *testing.T) {
-		require.Error(t, checkout.command(t, "make", "dist", "PLATFORMS=linux/none", "VULNDB=off").Run())
+		require.Error(t, checkout.Command(t.Context(), "make", "dist", "PLATFORMS=linux/none", "VULNDB=off").Run())
 		require.FileExists(t, filepath.Join(dist, chartFile))
 	})
 	t.Run("a failed scan fails make", func(t *testing.T) {
 		for _, target := range []string{"dist", "vuln"} {
-			out, err := checkout.command(t, "make", target, "VULNDB=file://"+t.TempDir()).CombinedOutput()
+			out, err := checkout.Command(t.Context(), "make", target, "VULNDB=file://"+t.TempDir()).CombinedOutput()
 			require.Error(t, err)
 			require.Contains(t, string(out), "open VULNDB")
 		}
 	})
 	t.Run("a build without npm fails and says why", func(t *testing.T) {
-		out, err := checkout.command(t, "make", "dist", "NPM=absent-npm").CombinedOutput()
+		out, err := checkout.Command(t.Context(), "make", "dist", "NPM=absent-npm").CombinedOutput()
 		require.Error(t, err)
 		require.Contains(t, string(out), "install Node.js and npm")
 	})
 	t.Run("a version that is not a tag replaces them", func(t *testing.T) {
 		const chart = "kubevirt-redfish-0.0.0-dev-1234e56.tgz" // YAML would read this commit hash as a number
-		checkout.run(t, "make", "dist", "PLATFORMS=linux/amd64", "VERSION=1234e56", "IMAGE="+repository)
+		checkout.Run(t, "make", "dist", "PLATFORMS=linux/amd64", "VERSION=1234e56", "IMAGE="+repository)
 		requireChecksums(t, dist, chart, "kubevirt-redfish_1234e56_linux_amd64.cdx.json",
 			"kubevirt-redfish_1234e56_linux_amd64.tar.gz", "kubevirt-redfish_1234e56_oci.tar")
 		require.Equal(t, []string{repository + ":1234e56"}, chartImages(t, filepath.Join(dist, chart)))
@@ -95,23 +99,23 @@ func TestRelease(t *testing.T) {
 }
 
 // clone returns a shell in a new clone. It has no registry credentials, and ignores the arguments of the outer make.
-func clone(t *testing.T, url string) shell {
+func clone(t *testing.T, url string) harness.Shell {
 	t.Helper()
 	// Stamping a build from Git would record the made-up version in the user's module cache.
-	s := shell{t.TempDir(), []string{"MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "VERSION=" + version, "DOCKER_CONFIG=" + t.TempDir()}}
-	s.env = append(s.env, "VULNDB=file://"+filepath.Join(s.dir, "test/dist/testdata/vulndb"))
-	s.run(t, "git", "clone", url, ".")
+	s := harness.Host("MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "VERSION="+version, "DOCKER_CONFIG="+t.TempDir()).In(t.TempDir())
+	s = s.With("VULNDB=file://" + filepath.Join(s.Dir, "test/dist/testdata/vulndb"))
+	s.Run(t, "git", "clone", url, ".")
 	return s
 }
 
 // extract unpacks tar archives, in order, into a new directory.
 func extract(t *testing.T, archives ...string) string {
 	t.Helper()
-	s := shell{dir: t.TempDir()}
+	s := harness.Isolated(t)
 	for _, archive := range archives {
-		s.run(t, "tar", "-xpf", archive)
+		s.Run(t, "tar", "-xpf", archive)
 	}
-	return s.dir
+	return s.Dir
 }
 
 // requireChecksums checks that dir has only the named files and their checksums.
@@ -148,8 +152,9 @@ func requireLinuxProgram(t *testing.T, program, arch string) {
 // chartImages renders a packaged chart with its default values and returns the distinct images of its containers.
 func chartImages(t *testing.T, chart string) (images []string) {
 	t.Helper()
-	helm := shell{dir: root}.run(t, "go", "tool", "-C", "tools/helm", "-n", "helm")
-	objects := shell{dir: t.TempDir()}.run(t, helm, "template", "kubevirt-redfish", chart, "--namespace", "kubevirt-redfish")
+	helm, err := harness.Helm()
+	require.NoError(t, err)
+	objects := harness.Isolated(t).Run(t, helm, "template", "kubevirt-redfish", chart, "--namespace", "kubevirt-redfish")
 	for _, match := range regexp.MustCompile(`(?m)^[ -]+image: "?([^"\s]+)`).FindAllStringSubmatch(objects, -1) {
 		images = append(images, match[1])
 	}
