@@ -57,7 +57,7 @@ func TestArgoCDUndoesNoneOf100ChangesDuringSyncsOfOtherObjects(t *testing.T) {
 	a := newCluster(t).startArgoCD("machines")
 	b := a.install("cp1", "")
 	gate := a.newSyncGate()
-	changes := everyWrite(harness.ServeImage(t, "os"))
+	changes := everyWrite(harness.ServeUnsharedImage(t, "os"))
 	names := make([]string, 100/len(changes))
 	for i := range names {
 		names[i] = fmt.Sprint("node-", i)
@@ -100,7 +100,7 @@ func TestArgoCDSyncsAChangedVMAndKeepsItsBMCSettings(t *testing.T) {
 	a.followRecipe()
 	b.waitFor("cp1.node-1", "{.PowerState}", "On")
 
-	for i, c := range everyWrite(harness.ServeImage(t, "os")) {
+	for i, c := range everyWrite(harness.ServeUnsharedImage(t, "os")) {
 		t.Log(c.method, c.path, c.body)
 		b.send(c.method, "cp1.node-1"+c.path, c.body)
 		a.waitFor(vm, c.field, c.want)

@@ -26,7 +26,7 @@ func TestVeleroRestoresANamespaceWithoutConfirmation(t *testing.T) {
 	c.apply("site", c.read(planeExample)+"  dataDisks: [{name: etcd, size: 1Gi}]")
 	c.apply("site", c.tutorialVM("node-1"))
 	b.waitFor("site.node-1", "{.PowerState}", "On")
-	image := harness.ServeImage(t, "os")
+	image := harness.ServeUnsharedImage(t, "os")
 	b.send(http.MethodPost, "site.node-1"+insertMedia, `{"Image": "`+image+`"}`)
 	b.waitFor("site.node-1"+cd, "{.Status.State}", "Enabled")
 	c.waitSettled("site")
