@@ -3,35 +3,28 @@ package docs
 import (
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-func TestExamples(t *testing.T) {
-	binary := os.Getenv("E2E_BINARY")
-	if binary == "" {
-		binary = filepath.Join(t.TempDir(), "kubevirt-redfish")
-		run(t, exec.CommandContext(t.Context(), "go", "build", "-C", root, "-ldflags=-s -w", "-o", binary, "./cmd/kubevirt-redfish"))
-	}
+func TestMain(m *testing.M) { os.Exit(harness.Main(m.Run)) }
 
+func TestExamples(t *testing.T) {
 	t.Run("the quick start runs as printed", func(t *testing.T) {
 		t.Parallel()
-		startServer(t, binary).followQuickStart(t)
+		startServer(t).followQuickStart(t)
 	})
 
-	t.Run("the banner's commands run without a warning", func(t *testing.T) { startServer(t, binary).followBanner(t) })
+	t.Run("the banner's commands run without a warning", func(t *testing.T) { startServer(t).followBanner(t) })
 
 	t.Run("guides", func(t *testing.T) {
 		t.Parallel()
-		followSimulatedGuides(t, binary)
+		followSimulatedGuides(t)
 	})
 
 	t.Run("configurations are valid", func(t *testing.T) {
@@ -40,7 +33,7 @@ func TestExamples(t *testing.T) {
 			for _, block := range codeBlocks(text, "yaml") {
 				if isConfiguration(t, block) {
 					checked++
-					t.Run(name, func(t *testing.T) { checkConfiguration(t, binary, block) })
+					t.Run(name, func(t *testing.T) { checkConfiguration(t, block) })
 				}
 			}
 		}
@@ -62,7 +55,7 @@ func isConfiguration(t *testing.T, block string) bool {
 }
 
 // checkConfiguration runs config check on an example. It adds the required user to a fragment that has none.
-func checkConfiguration(t *testing.T, binary, example string) {
+func checkConfiguration(t *testing.T, example string) {
 	var config map[string]any
 	require.NoError(t, yaml.UnmarshalStrict([]byte(example), &config))
 	if config["authentication"] == nil {
@@ -73,9 +66,7 @@ func checkConfiguration(t *testing.T, binary, example string) {
 	}
 	content, err := yaml.Marshal(config)
 	require.NoError(t, err)
-	file := filepath.Join(t.TempDir(), "config.yaml")
-	require.NoError(t, os.WriteFile(file, content, 0o600))
-	run(t, exec.CommandContext(t.Context(), binary, "config", "check", file))
+	harness.Product(t).Start(t, nil, "config", "check", harness.File(t, string(content))).Finish(t, 0)
 }
 
 // skipWithout keeps make test from needing more than Go.
@@ -88,71 +79,41 @@ func skipWithout(t *testing.T, tools ...string) {
 	}
 }
 
-// server is a running "make run". Its home directory and its output are in dir.
-type server struct{ dir string }
+// server is a running "make run", and the shell that it runs in.
+type server struct {
+	harness.Shell
+	process *harness.Process
+}
 
 // startServer runs the binary with the arguments that the Makefile gives it, on free ports.
-func startServer(t *testing.T, binary string, extraArgs ...string) server {
+func startServer(t *testing.T, extraArgs ...string) server {
 	skipWithout(t, "curl")
 	recipe := findAll(`(?m)^run:.*\n\tbin/kubevirt-redfish (.*) \$\(ARGS\)`, readFile(t, "Makefile"))
 	require.Len(t, recipe, 1)
-	s := server{dir: t.TempDir()}
-	output, err := os.Create(filepath.Join(s.dir, "output"))
-	require.NoError(t, err)
-	require.NoError(t, os.Mkdir(s.dir+"/bin", 0o700))
-	require.NoError(t, os.Symlink(binary, s.dir+"/bin/kubevirt-redfish"))
+	s := server{Shell: harness.Isolated(t)}
+	require.NoError(t, os.Mkdir(s.Dir+"/bin", 0o700))
+	require.NoError(t, os.Symlink(string(harness.Product(t)), s.Dir+"/bin/kubevirt-redfish"))
 	args := strings.Fields(recipe[0] + " --listen 127.0.0.1:0 --metrics-listen 127.0.0.1:0")
-	cmd := s.command(t, "bin/kubevirt-redfish", append(args, extraArgs...)...)
-	cmd.Stdout, cmd.Stderr = output, output
-	require.NoError(t, cmd.Start())
-	t.Cleanup(func() {
-		_ = cmd.Wait() // killed when the test's context ends
-		require.NoError(t, output.Close())
-		if t.Failed() {
-			t.Log(s.readOutput(t))
-		}
-	})
-	readyURL := "http://" + s.awaitOutput(t, `"metrics":"(.+?)"`) + "/readyz"
-	poll.Until(t, func() bool { return s.command(t, "curl", "-sf", readyURL).Run() == nil }, testwait.Timeout, 50*time.Millisecond)
+	s.process = s.Start(t, "bin/kubevirt-redfish", append(args, extraArgs...)...)
+	metrics := harness.Client{URL: "http://" + s.awaitOutput(t, `"metrics":"(.+?)"`)}
+	harness.Server{Process: s.process, Metrics: metrics}.WaitReady(t)
 	return s
-}
-
-// environment keeps the developer's proxy, configuration and key pair out of the test.
-func (s server) environment() []string { return []string{"HOME=" + s.dir, "PATH=" + os.Getenv("PATH")} }
-
-func (s server) command(t *testing.T, name string, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(t.Context(), name, args...)
-	cmd.Dir, cmd.Env = s.dir, s.environment()
-	return cmd
 }
 
 // exports returns those lines of the banner.
 func (s server) exports(t *testing.T) string { return s.awaitOutput(t, `((?:  export .*\n)+)`) }
 
 func (s server) runScript(t *testing.T, script string) string {
-	return run(t, s.command(t, "sh", "-euc", s.exports(t)+script))
+	return s.Run(t, "sh", "-euc", "exec 2>&1\n"+s.exports(t)+script)
 }
 
 // awaitOutput waits until the server's output matches and returns the pattern's first group.
 func (s server) awaitOutput(t *testing.T, pattern string) string {
 	t.Helper()
 	var groups []string
-	poll.Until(t, func() bool {
-		groups = findAll(pattern, s.readOutput(t))
+	harness.Eventually(t, func() bool {
+		groups = findAll(pattern, s.process.Text())
 		return len(groups) > 0
-	}, testwait.Timeout, 50*time.Millisecond, "the server did not print %s", pattern)
+	}, "the server did not print %s", pattern)
 	return groups[0]
-}
-
-func (s server) readOutput(t *testing.T) string {
-	output, err := os.ReadFile(filepath.Join(s.dir, "output"))
-	require.NoError(t, err)
-	return string(output)
-}
-
-func run(t *testing.T, cmd *exec.Cmd) string {
-	t.Helper()
-	output, err := cmd.CombinedOutput()
-	require.NoError(t, err, "%s", output)
-	return string(output)
 }

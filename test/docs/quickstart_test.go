@@ -13,8 +13,8 @@ import (
 // openTerminal returns a shell with the banner's export lines, and with a kubeconfig that the commands must leave alone.
 func (s server) openTerminal(t *testing.T) tutorial.Shell {
 	t.Helper()
-	require.NoError(t, os.WriteFile(s.dir+"/kubeconfig", []byte(exampleKubeconfig), 0o600))
-	shell := tutorial.Shell{Dir: s.dir, Variables: s.dir + "/variables", Env: append(s.environment(), "KUBECONFIG=kubeconfig", "BROWSER=true")}
+	require.NoError(t, os.WriteFile(s.Dir+"/kubeconfig", []byte(exampleKubeconfig), 0o600))
+	shell := tutorial.Shell{Dir: s.Dir, Variables: s.Dir + "/variables", Env: s.With("KUBECONFIG=kubeconfig", "BROWSER=true").Env}
 	shell.Run(t, tutorial.Step{Script: s.exports(t)})
 	return shell
 }
@@ -41,5 +41,5 @@ func (s server) followBanner(t *testing.T) {
 	output := s.runScript(t, commands+"bin/kubevirt-redfish list -o wide")
 	require.Regexp(t, `(?s)blank: started with the image.*\nprod-2 +On.*"PowerState":"On"`, output)
 	require.NotRegexp(t, "warning:| Warning | Critical ", output)
-	require.NotRegexp(t, `"(WARN|ERROR)"`, s.readOutput(t))
+	require.NotRegexp(t, `"(WARN|ERROR)"`, s.process.Text())
 }

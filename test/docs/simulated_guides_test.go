@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -20,7 +20,7 @@ import (
 const noHelmRelease = "the simulator has no Helm release"
 
 // followSimulatedGuides gives each guide its own simulator, so that one can be skipped for a missing tool.
-func followSimulatedGuides(t *testing.T, binary string) {
+func followSimulatedGuides(t *testing.T) {
 	for page, follow := range map[string]func(guideReader, *testing.T, tutorial.Guide){
 		"install-from-iso": guideReader.installFromISO,
 		"power-and-fence":  guideReader.powerAndFence,
@@ -29,7 +29,7 @@ func followSimulatedGuides(t *testing.T, binary string) {
 	} {
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
-			r := newGuideReader(t, binary)
+			r := newGuideReader(t)
 			follow(r, t, tutorial.Guide{Path: root + "/docs/guides/" + page + ".md", Replace: r.localURLs(t)})
 		})
 	}
@@ -43,23 +43,23 @@ func (r guideReader) installFromISO(t *testing.T, g tutorial.Guide) {
 		" eject ":      func() { r.awaitSystem(t, "vm-1", `all(.Oem.KubeVirt.Risks[]; .Id != "InstallerNeedsImage")`) },
 		"boot vm/vm-3": func() { r.awaitSystem(t, "vm-3", ".Id") },
 	}
-	r.shell.Follow(t, g)
+	r.terminal.Follow(t, g)
 }
 
 func (r guideReader) powerAndFence(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl")
 	g.Skip = map[string]string{"helm ": noHelmRelease, "fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker"}
-	r.shell.Follow(t, g)
+	r.terminal.Follow(t, g)
 	// This is what the agent reads, with the guide's new login.
 	r.await(t, `curl -sk -u "vm-1:$BMC_PASSWORD" "$SERVER/redfish/v1/Systems/cp1.vm-1" | grep '"PowerState":"On"'`)
 }
 
 func (r guideReader) useWebUI(t *testing.T, g tutorial.Guide) {
-	r.shell.Run(t, tutorial.Step{Script: "kubevirt-redfish power on vm/vm-1 -n cp1\n", Output: "..."})
+	r.terminal.Run(t, tutorial.Step{Script: "kubevirt-redfish power on vm/vm-1 -n cp1\n", Output: "..."})
 	g.Skip = map[string]string{"helm ": noHelmRelease}
 	g.Watch = []string{"kubevirt-redfish ui", " console "}
 	g.Ignore = regexp.MustCompile(`:\d+/login/#\w+`)
-	r.shell.Follow(t, g)
+	r.terminal.Follow(t, g)
 }
 
 // keepPoweringOff repeats the event, because nothing tells when the reader's stream is open.
@@ -71,17 +71,17 @@ done > /dev/null 2>&1 &
 func (r guideReader) scriptWithRedfish(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "jq")
 	g.Watch = []string{"/SSE"}
-	g.Before = map[string]func(){"/SSE": func() { r.shell.Run(t, tutorial.Step{Script: keepPoweringOff}) }}
+	g.Before = map[string]func(){"/SSE": func() { r.terminal.Run(t, tutorial.Step{Script: keepPoweringOff}) }}
 	g.Ignore = regexp.MustCompile(`\.[0-9a-f]{12}"`) // the end of a task's ID
-	r.shell.Follow(t, g)
+	r.terminal.Follow(t, g)
 	r.awaitOutput(t, `("name":"vm-1","did":"boot=1 from=kubevirt-redfish-cd )`)
 }
 
 // guideReader has a terminal with a kubeconfig, and a server for the VMs of testdata/fleet.yaml.
 type guideReader struct {
 	server
-	url   string
-	shell tutorial.Shell
+	url      string
+	terminal tutorial.Shell
 }
 
 // programWithLogin adds the flags whose values the commands would find in an installation.
@@ -90,15 +90,15 @@ const programWithLogin = `#!/bin/sh
 exec bin/kubevirt-redfish "$@"
 `
 
-func newGuideReader(t *testing.T, binary string) guideReader {
+func newGuideReader(t *testing.T) guideReader {
 	skipWithout(t, "bash")
 	fleet, err := filepath.Abs("testdata/fleet.yaml")
 	require.NoError(t, err)
-	s := startServer(t, binary, "--simulate="+fleet, "--kubeconfig-out=kubeconfig")
+	s := startServer(t, "--simulate="+fleet, "--kubeconfig-out=kubeconfig")
 	address, password := s.awaitOutput(t, `"address":"(.+?)"`), s.awaitOutput(t, `  password +(\S+)\n`)
 	r := guideReader{server: s, url: "https://" + address}
-	r.shell = tutorial.Shell{Dir: s.dir, Variables: s.dir + "/variables", Env: []string{
-		"HOME=" + s.dir, "PATH=" + s.dir + ":" + os.Getenv("PATH"), "KUBECONFIG=kubeconfig", "BROWSER=true",
+	r.terminal = tutorial.Shell{Dir: s.Dir, Variables: s.Dir + "/variables", Env: []string{
+		"HOME=" + s.Dir, "PATH=" + s.Dir + ":" + os.Getenv("PATH"), "KUBECONFIG=kubeconfig", "BROWSER=true",
 		"SERVER=" + r.url, "BMC_PASSWORD=" + password, "KUBEVIRT_REDFISH_PASSWORD=" + password,
 	}}
 	r.write(t, "bmc.crt", pki.Served(t, address))
@@ -107,7 +107,7 @@ func newGuideReader(t *testing.T, binary string) guideReader {
 }
 
 func (r guideReader) write(t *testing.T, name string, content []byte) {
-	require.NoError(t, os.WriteFile(filepath.Join(r.dir, name), content, 0o700))
+	require.NoError(t, os.WriteFile(filepath.Join(r.Dir, name), content, 0o700))
 }
 
 func (r guideReader) localURLs(t *testing.T) *strings.Replacer {
@@ -119,8 +119,8 @@ func (r guideReader) localURLs(t *testing.T) *strings.Replacer {
 // await repeats a script, with the terminal's variables, until it succeeds.
 func (r guideReader) await(t *testing.T, script string) {
 	t.Helper()
-	succeeds := func() bool { return r.command(t, "bash", "-c", "source ./variables; "+script).Run() == nil }
-	poll.Until(t, succeeds, testwait.Timeout, 100*time.Millisecond, "%s keeps failing", script)
+	succeeds := func() bool { return r.Command(t.Context(), "bash", "-c", "source ./variables; "+script).Run() == nil }
+	poll.Until(t, succeeds, harness.Timeout, 100*time.Millisecond, "%s keeps failing", script)
 }
 
 // awaitSystem waits until a jq condition is true of a VM's System.

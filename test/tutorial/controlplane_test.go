@@ -2,13 +2,13 @@ package tutorial
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const controlPlaneTutorial = "../../docs/tutorials/control-plane.md"
@@ -26,25 +26,23 @@ func newLabShell(t *testing.T) Shell {
 	if os.Getenv("LAB_ISOLATED") == "" {
 		t.Skip("needs its own network namespace: make test-lab-guides")
 	}
-	state := t.TempDir()
-	shell := Shell{
-		Dir: "../..",
-		Env: append(os.Environ(),
-			"LAB_DIR="+state, "TMPDIR="+t.TempDir(), "KUBECACHEDIR="+t.TempDir(), "PATH="+kubectlDir(t)+":"+os.Getenv("PATH"),
-			"MAKEFLAGS=", "MAKELEVEL=", // the reader's make is not run by another
-		),
-		Variables: filepath.Join(t.TempDir(), "variables"),
-	}
-	t.Cleanup(func() {
-		output, err := exec.Command("make", "-C", shell.Dir, "lab-stop", "LAB_DIR="+state).CombinedOutput()
-		require.NoError(t, err, "%s", output)
-	})
-	return shell
+	shell := hostWithEmptyHome(t).In("../..").With(
+		"LAB_DIR="+t.TempDir(), "TMPDIR="+t.TempDir(), "KUBECACHEDIR="+t.TempDir(),
+		"PATH="+filepath.Dir(harness.Kubectl(t))+":"+os.Getenv("PATH"),
+		"MAKEFLAGS=", "MAKELEVEL=", // the reader's make is not run by another
+	)
+	t.Cleanup(func() { shell.Run(t, "make", "lab-stop") })
+	return Shell{Dir: shell.Dir, Env: shell.Env, Variables: filepath.Join(t.TempDir(), "variables")}
 }
 
-// kubectlDir returns a directory with the lab's kubectl.
-func kubectlDir(t *testing.T) string {
-	programs, err := exec.Command("go", "run", "-C", "../lab", "./cmd/lab", "build").Output()
+// hostWithEmptyHome hides ~/.kube/config, which programs would use if "make lab" failed and left KUBECONFIG empty. Go and
+// the lab keep their settings and caches.
+func hostWithEmptyHome(t *testing.T) harness.Shell {
+	cache, err := os.UserCacheDir()
 	require.NoError(t, err)
-	return strings.TrimSpace(string(programs))
+	shell := harness.Host("HOME="+t.TempDir(), "XDG_CACHE_HOME="+cache)
+	for _, name := range []string{"GOENV", "GOPATH"} {
+		shell = shell.With(name + "=" + harness.Host().Run(t, "go", "env", name))
+	}
+	return shell
 }

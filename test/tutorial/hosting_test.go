@@ -8,10 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetnode"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // labISO is served by the tutorial's web server. It stands in for local files, because the lab takes no uploads.
@@ -30,11 +28,10 @@ func startHosting(t *testing.T) Shell {
 	h := hosting{t, newLabShell(t)}
 	dir := t.TempDir()
 	h.run(`export WORK=%q; export PATH="$WORK:$PATH"
-		[ -n "${E2E_BINARY:-}" ] || make -s build
-		ln -s "${E2E_BINARY:-$PWD/bin/kubevirt-redfish}" "$WORK/kubevirt-redfish"
+		ln -s %q "$WORK/kubevirt-redfish"
 		ln -s "$PWD/manifests" "$PWD/test/tutorial/testdata" "$WORK"
 		eval "$(make -s lab)"
-		kubectl apply -f test/e2e/testdata/guide-crds.yaml`, dir)
+		kubectl apply -f test/e2e/testdata/guide-crds.yaml`, dir, harness.Product(t))
 	h.runStep(controlPlaneTutorial, "kubectl apply -k")
 	h.runStep(controlPlaneTutorial, "kubevirt-redfish serve")
 	h.shell.Dir = dir
@@ -134,10 +131,10 @@ func (h hosting) awaitHealthy() {
 // startTarget makes the lab the target cluster too, with a node and an etcd pod for each member.
 func (h hosting) startTarget() {
 	h.run(`mkdir -p prod/auth; kubectl config view --flatten > prod/auth/kubeconfig`)
-	config, err := clientcmd.BuildConfigFromFlags("", filepath.Join(h.shell.Dir, "prod/auth/kubeconfig"))
+	target, err := harness.ConnectLab(filepath.Join(h.shell.Dir, "prod/auth/kubeconfig"))
 	require.NoError(h.t, err)
 	for _, name := range prodMembers {
-		targetnode.Join(h.t, kubernetes.NewForConfigOrDie(config), name, "")
+		target.JoinTargetNode(h.t, name, "")
 		h.run(`kubectl run etcd-%[1]s -n kube-system --image=etcd -l component=etcd --overrides='{"spec": {"nodeName": "%[1]s"}}'`, name)
 	}
 	h.run(`kubectl wait -n kube-system node/prod-{0,1,2} pod/etcd-prod-{0,1,2} --for=condition=Ready --timeout=5m`)

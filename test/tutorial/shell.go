@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // stepTimeout only ends a step that hangs. An emulated guest on a busy machine takes minutes to install.
@@ -80,8 +82,12 @@ func (s Shell) start(t *testing.T, step Step) *process {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), stepTimeout)
 	t.Cleanup(cancel)
+	shell := harness.Shell{Dir: s.Dir, Env: s.Env}
+	if s.Env == nil {
+		shell.Env = os.Environ()
+	}
 	p := &process{
-		cmd:        exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", s.prologue()+step.Script),
+		cmd:        shell.Command(ctx, "bash", "-euo", "pipefail", "-c", s.prologue()+step.Script),
 		outputPath: filepath.Join(t.TempDir(), "output"),
 		exited:     make(chan struct{}),
 	}
@@ -89,8 +95,6 @@ func (s Shell) start(t *testing.T, step Step) *process {
 	output, err := os.Create(p.outputPath)
 	require.NoError(t, err)
 	defer func() { _ = output.Close() }()
-	p.cmd.Dir = s.Dir
-	p.cmd.Env = s.Env
 	p.cmd.Stdout = output
 	p.cmd.Stderr = output
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
