@@ -28,6 +28,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // legacyState is what the legacy implementation leaves on a VM after an insert.
@@ -137,7 +139,7 @@ func legacyMarkers(vm *virtv1.VirtualMachine) []string {
 
 func (c *flowClient) waitAdopted(t *testing.T) {
 	t.Helper()
-	eventually(t, "the legacy markers are removed", func() bool { return len(legacyMarkers(c.vm(t))) == 0 })
+	harness.Eventually(t, func() bool { return len(legacyMarkers(c.vm(t))) == 0 }, "the legacy markers are removed")
 }
 
 // requireState checks the reported override and CD drive.
@@ -186,7 +188,7 @@ func (c *flowClient) applyLegacyState(t *testing.T, e legacyState) {
 
 func adoptOverride(t *testing.T, c *flowClient) {
 	c.applyLegacyState(t, legacyState{content: waitingInstaller, once: true})
-	eventually(t, "the server sees the legacy state", func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true })
+	harness.Eventually(t, func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true }, "the server sees the legacy state")
 	c.requireState(t, "Once Cd", true)
 	c.waitAdopted(t)
 	c.requireState(t, "Once Cd", true)
@@ -197,7 +199,7 @@ func adoptOverride(t *testing.T, c *flowClient) {
 	c.waitBootHistory(t, "new:cdrom0 "+c.rebootPrefix()+"root")
 	c.waitOverrideConsumed(t)
 	c.requireState(t, "Disabled None", true)
-	eventually(t, "the CD has no boot order", func() bool { return strings.Contains(c.bootOrders(t), "root:1 cdrom0:0") })
+	harness.Eventually(t, func() bool { return strings.Contains(c.bootOrders(t), "root:1 cdrom0:0") }, "the CD has no boot order")
 	c.waitRunning(t)
 	c.cleanUp(t)
 	c.requireState(t, "Disabled None", false)
@@ -208,18 +210,18 @@ func adoptRunningImport(t *testing.T, c *flowClient) {
 	c.publish(waitingInstaller)
 	release := c.block()
 	c.applyLegacyState(t, legacyState{once: true, power: "On"})
-	eventually(t, "the server sees the legacy state", func() bool { return c.Power(t, Admin, c.id()) == "PoweringOn" })
+	harness.Eventually(t, func() bool { return c.Power(t, Admin, c.id()) == "PoweringOn" }, "the server sees the legacy state")
 	c.requireState(t, "Once Cd", true)
-	eventually(t, "the download starts", c.hasWaiters)
+	harness.Eventually(t, c.hasWaiters, "the download starts")
 	c.waitAdopted(t)
 	c.requireState(t, "Once Cd", true)
 	require.Equal(t, "PoweringOn", c.Power(t, Admin, c.id()))
 	require.Empty(t, c.bootHistory(t), "nothing is booted without the image")
-	eventually(t, "the legacy import pod is deleted", func() bool {
+	harness.Eventually(t, func() bool {
 		_, err := c.kube.CoreV1().Pods(c.namespace).Get(t.Context(), "copy-iso", metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
-	})
-	eventually(t, "the legacy PVC is deleted", func() bool { return len(c.mediaPVCs(t)) == 1 })
+	}, "the legacy import pod is deleted")
+	harness.Eventually(t, func() bool { return len(c.mediaPVCs(t)) == 1 }, "the legacy PVC is deleted")
 	release()
 	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
@@ -233,18 +235,18 @@ func ejectLegacyMedia(t *testing.T, c *flowClient) {
 	c.waitRunning(t)
 	c.publish("live")
 	c.applyLegacyState(t, legacyState{content: "live", power: "ForceRestart"})
-	eventually(t, "the server sees the legacy state", func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true })
+	harness.Eventually(t, func() bool { return c.Get(t, Admin, cdURI(c.id()))["Inserted"] == true }, "the server sees the legacy state")
 	c.eject(t, c.id())
 	require.Empty(t, legacyMarkers(c.vm(t)))
 	require.Equal(t, c.original, *c.vm(t).Spec.Template)
 	require.Equal(t, http.StatusAccepted, c.insert(t, c.id(), c.image()).Status)
-	eventually(t, "a new PVC replaces the legacy one", func() bool {
+	harness.Eventually(t, func() bool {
 		_, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), c.name+legacyPVCSuffix, metav1.GetOptions{})
 		return apierrors.IsNotFound(err) && len(c.mediaPVCs(t)) == 1
-	})
+	}, "a new PVC replaces the legacy one")
 	c.setOverride(t, "Once", "Cd")
 	c.reset(t, "ForceRestart")
-	eventually(t, "the new one is booted", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
+	harness.Eventually(t, func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) }, "the new one is booted")
 	c.cleanUp(t)
 }
 
@@ -259,8 +261,8 @@ func (c *flowClient) startWithLegacyMedia(t *testing.T) {
 
 func (c *flowClient) requireLegacyMediaReplaced(t *testing.T) {
 	t.Helper()
-	eventually(t, "the new image is booted", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
-	eventually(t, "the legacy PVC is deleted", func() bool { return len(c.mediaPVCs(t)) == 1 })
+	harness.Eventually(t, func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) }, "the new image is booted")
+	harness.Eventually(t, func() bool { return len(c.mediaPVCs(t)) == 1 }, "the legacy PVC is deleted")
 	c.cleanUp(t)
 }
 
@@ -268,7 +270,7 @@ func insertBesideLegacyMedia(t *testing.T, c *flowClient) {
 	c.startWithLegacyMedia(t)
 	c.eject(t, c.id())
 	require.Equal(t, http.StatusAccepted, c.insert(t, c.id(), c.image()).Status)
-	eventually(t, "the image is imported", func() bool { return strings.Contains(c.vm(t).Annotations[markers.MediaCd], `"ready"`) })
+	harness.Eventually(t, func() bool { return strings.Contains(c.vm(t).Annotations[markers.MediaCd], `"ready"`) }, "the image is imported")
 	c.setOverride(t, "Once", "Cd")
 	c.reset(t, "ForceRestart")
 	c.requireLegacyMediaReplaced(t)
@@ -314,9 +316,7 @@ func (m relabelingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 // The request is rejected with a reason, and the VM is unchanged.
 func TestReappearingLegacyMarkersAreAConflict(t *testing.T) {
 	t.Parallel()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet()})
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	mark := []byte(`{"metadata":{"labels":{"` + markers.LegacyOnce + `":"x"}}}`)

@@ -15,6 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 const readOnlyUser auth.UserName = "viewer"
@@ -59,7 +61,7 @@ func TestEveryReplicaShowsTheSameAcceptedChanges(t *testing.T) {
 	sendDeniedResets(t, a)
 	sendDeniedResets(t, b)
 
-	eventually(t, "a replica has the other's change", func() bool { return len(acceptedEntries(t, a, Admin)) == 2 })
+	harness.Eventually(t, func() bool { return len(acceptedEntries(t, a, Admin)) == 2 }, "a replica has the other's change")
 	want := map[auth.UserName][]any{}
 	for _, user := range []auth.UserName{Admin, Operator, readOnlyUser} {
 		want[user] = acceptedEntries(t, a, user)
@@ -73,7 +75,7 @@ func TestEveryReplicaShowsTheSameAcceptedChanges(t *testing.T) {
 	replicas := []*Product{b, Start(t, config)}
 	for _, p := range replicas {
 		for user, entries := range want {
-			eventually(t, "the replicas agree", func() bool { return reflect.DeepEqual(entries, acceptedEntries(t, p, user)) })
+			harness.Eventually(t, func() bool { return reflect.DeepEqual(entries, acceptedEntries(t, p, user)) }, "the replicas agree")
 		}
 	}
 
@@ -84,7 +86,7 @@ func TestEveryReplicaShowsTheSameAcceptedChanges(t *testing.T) {
 		require.NoError(t, events.Delete(t.Context(), e.Name, metav1.DeleteOptions{}))
 	}
 	for _, p := range replicas {
-		eventually(t, "entries expire with their Events", func() bool { return len(acceptedEntries(t, p, Admin)) == 0 })
+		harness.Eventually(t, func() bool { return len(acceptedEntries(t, p, Admin)) == 0 }, "entries expire with their Events")
 	}
 }
 
@@ -145,7 +147,7 @@ func TestRequestsThatChangeNothingDisplaceNoChange(t *testing.T) {
 			require.Equal(t, string(Admin), entries[len(entries)-1].(map[string]any)["Username"], "the oldest entry")
 			require.Len(t, entries, 1+c.changes+audit.MaxEntries)
 			p.Stop()
-			require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1"), 1+c.changes)
+			require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), simcluster.Virt(t, cluster), "cp1", "node-1"), 1+c.changes)
 		})
 	}
 }

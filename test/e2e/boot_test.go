@@ -14,6 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // After the installer reboots, the VM boots from disk, with or without RebootPolicy.
@@ -34,7 +36,7 @@ func TestBootWhileServerIsDownConsumesTheOverride(t *testing.T) {
 	b.Stop()
 	_, err := b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(t.Context(), b.name, types.MergePatchType, []byte(`{"spec":{"runStrategy":"RerunOnFailure"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
-	eventually(t, "the installer has ended", func() bool { return b.bootHistory(t) == "new:iso" && !b.vm(t).Status.Created })
+	harness.Eventually(t, func() bool { return b.bootHistory(t) == "new:iso" && !b.vm(t).Status.Created }, "the installer has ended")
 	restart()
 	require.Contains(t, b.overrideState(t), "Disabled None")
 	b.waitTemplateRestored(t)
@@ -64,7 +66,7 @@ func runInstallOnce(t *testing.T, b *testVM, hasRebootPolicy bool) {
 	} else {
 		b.waitBootHistory(t, "new:iso same:root")
 	}
-	eventually(t, "the override is consumed: "+b.overrideState(t), func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })
+	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed: "+b.overrideState(t))
 	b.waitTemplateRestored(t)
 	require.Equal(t, "null", b.conditions(t))
 	b.waitRunning(t) // a restart needs a running VMI
@@ -85,13 +87,13 @@ func TestWithoutRebootPolicyOrLogAReinstallationIsEndedByAPowerCycle(t *testing.
 	})
 	b.setOverride(t, "Once", "Hdd")
 	b.reset(t, "On")
-	eventually(t, "the VM has run", func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })
+	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the VM has run")
 	b.setOverride(t, "Once", "Cd")
 	require.Contains(t, b.conditions(t), "holds for the next start")
 	b.reset(t, "ForceRestart")
-	eventually(t, "the guest boots from the CD: "+b.bootHistory(t), func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso") })
+	harness.Eventually(t, func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso") }, "the guest boots from the CD: "+b.bootHistory(t))
 	b.waitTemplateRestored(t)
-	eventually(t, "a condition warns about the loop", func() bool { return strings.Contains(b.conditions(t), "boots from Cd again") })
+	harness.Eventually(t, func() bool { return strings.Contains(b.conditions(t), "boots from Cd again") }, "a condition warns about the loop")
 	require.Equal(t, "OK", b.system(t)["Status"].(map[string]any)["Health"])
 }
 
@@ -194,17 +196,17 @@ func TestOverrideOfARunningVMWaitsForItsNextStart(t *testing.T) {
 	t.Parallel()
 	b, restart := serveTestVM(t, sim.Options{}, vmSpec{annotations: map[string]string{guest.KeyContentOf + "iso": "live"}, strategy: virtv1.RunStrategyAlways})
 	b.WaitPower(t, Admin, b.id(), "On")
-	uid := vmiUID(t, b.virt, b.namespace, b.name)
+	uid := simcluster.VMIUID(t, b.virt, b.namespace, b.name)
 	b.setOverride(t, "Once", "Cd")
 	b.waitRestartRequired(t, true)
 	restart()
 	require.Contains(t, b.overrideState(t), "Once Cd")
-	require.Equal(t, uid, vmiUID(t, b.virt, b.namespace, b.name))
+	require.Equal(t, uid, simcluster.VMIUID(t, b.virt, b.namespace, b.name))
 	require.Equal(t, "OK", b.system(t)["Status"].(map[string]any)["Health"])
 	require.Equal(t, "root:2 iso:1 default:0 Terminate", b.bootOrders(t))
 	b.reset(t, "ForceRestart")
 	b.reset(t, "ForceRestart")
-	eventually(t, "the override is consumed", func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })
+	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed")
 	b.waitTemplateRestored(t)
 }
 
@@ -213,7 +215,7 @@ func TestRestartRequiredIsHealthy(t *testing.T) {
 	t.Parallel()
 	b, _ := serveTestVM(t, sim.Options{}, vmSpec{strategy: virtv1.RunStrategyAlways})
 	b.WaitPower(t, Admin, b.id(), "On")
-	uid := vmiUID(t, b.virt, b.namespace, b.name)
+	uid := simcluster.VMIUID(t, b.virt, b.namespace, b.name)
 	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
 	_, err := vms.Patch(t.Context(), b.name, types.MergePatchType, []byte(`{"spec":{"template":{"spec":{"hostname":"another"}}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
@@ -223,9 +225,9 @@ func TestRestartRequiredIsHealthy(t *testing.T) {
 	b.insertImage(t, "live")
 	b.setOverride(t, "Once", "Cd")
 	require.Equal(t, "OK", status())
-	require.Equal(t, uid, vmiUID(t, b.virt, b.namespace, b.name))
+	require.Equal(t, uid, simcluster.VMIUID(t, b.virt, b.namespace, b.name))
 	b.reset(t, "ForceRestart")
-	eventually(t, "it boots from the medium", func() bool { return strings.HasSuffix(b.bootHistory(t), "new:kubevirt-redfish-cd") })
+	harness.Eventually(t, func() bool { return strings.HasSuffix(b.bootHistory(t), "new:kubevirt-redfish-cd") }, "it boots from the medium")
 	require.Equal(t, "OK", status())
 	require.Equal(t, "another", b.vm(t).Spec.Template.Spec.Hostname)
 }
@@ -252,17 +254,17 @@ func TestRecreatedVMHasNoOverride(t *testing.T) {
 	vm := b.vm(t)
 	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
 	require.NoError(t, vms.Delete(t.Context(), b.name, metav1.DeleteOptions{}))
-	eventually(t, "the system is gone", func() bool {
+	harness.Eventually(t, func() bool {
 		return b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil).Status == http.StatusNotFound
-	})
+	}, "the system is gone")
 	require.Equal(t, http.StatusNotFound, b.patchBoot(t, "Enabled", "Once").Status)
 	vm.ObjectMeta = metav1.ObjectMeta{Name: b.name}
 	vm.Spec.Template, vm.Status = b.original.DeepCopy(), virtv1.VirtualMachineStatus{}
 	_, err := vms.Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, "the new system appears", func() bool {
+	harness.Eventually(t, func() bool {
 		return b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil).Status == http.StatusOK
-	})
+	}, "the new system appears")
 	require.Contains(t, b.overrideState(t), "Disabled None")
 }
 
@@ -293,9 +295,9 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 	b.reset(t, "On")
 	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd new:root")
-	eventually(t, "the user's order is back: "+b.bootOrders(t), func() bool {
+	harness.Eventually(t, func() bool {
 		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:4 default:2" // the interface of the installer's VMI had 3
-	})
+	}, "the user's order is back: "+b.bootOrders(t))
 	b.eject(t, b.id())
 	b.reset(t, "ForceOff")
 	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:3 default:2", b.bootOrders(t), "the empty tray stays")
@@ -333,7 +335,7 @@ func TestServerRestartsVMsThatKubeVirtDoesNot(t *testing.T) {
 			require.Equal(t, "root:2 iso:1 default:0 Terminate", b.bootOrders(t))
 			b.reset(t, "On")
 			b.finishInstall(t, "reboot")
-			eventually(t, "it boots the CD, then the disk", func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso new:root") })
+			harness.Eventually(t, func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso new:root") }, "it boots the CD, then the disk")
 			b.waitTemplateRestored(t)
 			require.Equal(t, strategy, *b.vm(t).Spec.RunStrategy)
 		})

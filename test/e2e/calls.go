@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -48,5 +49,5 @@ func (p *Product) Quiet(t testing.TB) {
 			last, since = now, time.Now()
 		}
 		return time.Since(since) > 400*time.Millisecond
-	}, waitTimeout, 10*time.Millisecond)
+	}, harness.Timeout, 10*time.Millisecond)
 }

@@ -4,10 +4,8 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stmcginnis/gofish/schemas"
 	"github.com/stretchr/testify/require"
@@ -15,8 +13,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const (
@@ -59,7 +57,7 @@ func TestReplicasServeAReplacedCertificate(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, replaced.Status, replaced.Text)
 	require.LessOrEqual(t, b.Calls.Load()-before, int64(3), "one write, plus a read for each watch event")
 	require.True(t, isTrustedBy(t, ca, b.URL), "the replica that installed it serves it immediately")
-	poll.Until(t, func() bool { return isTrustedBy(t, ca, a.URL) }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return isTrustedBy(t, ca, a.URL) })
 	require.True(t, isTrustedBy(t, ca, Start(t, config).URL))
 	for _, p := range both {
 		require.Equal(t, replace["CertificateString"], p.Get(t, Operator, certificatesURI+"/1")["CertificateString"])
@@ -100,46 +98,14 @@ func TestGofishManagesTheService(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, firmware, 1)
 	require.Equal(t, "test", firmware[0].Version)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		software, err := updates.SoftwareInventory()
 		return err == nil && len(software) == 1 && strings.HasPrefix(software[0].Version, "v1.9.")
-	}, waitTimeout, 10*time.Millisecond)
+	})
 
 	managers, err := service.Managers()
 	require.NoError(t, err)
 	_, err = managers[0].Reset(schemas.ForceRestartResetType)
 	require.NoError(t, err)
 	require.Equal(t, int64(1), p.Restarts.Load())
-}
-
-func TestClientCertificatesAreRequiredAndCAsReload(t *testing.T) {
-	t.Parallel()
-	_, kubeconfig := startOddCluster(t)
-	dir, ca := t.TempDir(), pki.NewAuthority(t)
-	caFile, file := filepath.Join(dir, "ca.crt"), filepath.Join(dir, "config.yaml")
-	writeFile(t, caFile, string(ca.PEM()))
-	writeFile(t, file, configYAML("password-A")+"server: {tls: {client_ca_file: "+caFile+"}}\n")
-	p, e := Serving(t, nil, "--config", file, "--kubeconfig", kubeconfig)
-
-	pair := ca.Client(t)
-	status := func(password string, pairs ...tls.Certificate) int {
-		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, e.URL+"/redfish/v1/Systems", nil)
-		require.NoError(t, err)
-		r.SetBasicAuth("operator1", password)
-		transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true, Certificates: pairs}, DisableKeepAlives: true}
-		response, err := (&http.Client{Transport: transport}).Do(r)
-		if err != nil {
-			return 0
-		}
-		require.NoError(t, response.Body.Close())
-		return response.StatusCode
-	}
-	require.Equal(t, http.StatusOK, status("password-A", pair))
-	require.Equal(t, http.StatusUnauthorized, status("wrong", pair), "a certificate does not replace the password")
-	require.Zero(t, status("password-A"), "the handshake must fail")
-	_, text := e.get(t, e.Metrics+"/metrics", "", "")
-	require.Contains(t, text, "\nkubevirt_redfish_certificate_expiry_timestamp_seconds 2.", "ten years from now")
-	writeFile(t, caFile, string(pki.NewAuthority(t).PEM()))
-	poll.Until(t, func() bool { return status("password-A", pair) == 0 }, waitTimeout, 50*time.Millisecond)
-	require.Equal(t, 0, p.Terminate(t))
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // Ironic omits Enabled if it already has the wanted value, so a consumed override must read Disabled.
@@ -21,7 +22,7 @@ func TestPatchingOnlyTheTargetKeepsEnabled(t *testing.T) {
 	require.Contains(t, b.overrideState(t), "Once Cd")
 	b.reset(t, "On")
 	b.waitBootHistory(t, "new:iso")
-	eventually(t, "the override is consumed: "+b.overrideState(t), func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled ") })
+	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled ") }, "the override is consumed: "+b.overrideState(t))
 	b.waitTemplateRestored(t)
 	b.patchBoot(t, "Target", "Cd")
 	require.Contains(t, b.overrideState(t), "Disabled Cd")
@@ -142,10 +143,10 @@ func TestEveryVMCanBeInspected(t *testing.T) {
 	p.waitCd(t, "cp1.node-1", "Enabled")
 	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := "/redfish/v1/Systems/" + id
-		eventually(t, id+" has memory", func() bool { // instance types are read in the background
+		harness.Eventually(t, func() bool { // instance types are read in the background
 			size, _ := p.Get(t, Admin, system)["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"].(float64)
 			return size > 0
-		})
+		}, id+" has memory")
 		processors := memberIDs(t, p, Admin, system+"/Processors")
 		require.NotEmpty(t, processors, id)
 		first := p.Get(t, Admin, system+"/Processors/"+processors[0])

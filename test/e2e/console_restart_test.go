@@ -14,6 +14,7 @@ import (
 	clientwebsocket "k8s.io/client-go/transport/websocket"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -72,15 +73,15 @@ func TestConsolesComeBackAfterARestartOfVirtAPI(t *testing.T) {
 	env, operator := newTenantEnv(t), BasicHeader(Operator)
 	api := newVirtAPI(env)
 	serial, screen := env.openConsole(system, redfish.SerialConsole, operator), env.openConsole(system, redfish.GraphicalConsole, operator)
-	readUntil(t, serial, "login:")
-	readUntil(t, screen, "RFB")
+	console.ReadUntil(t, serial, "login:")
+	console.ReadUntil(t, screen, "RFB")
 
 	api.restart()
-	readUntil(t, serial, "login:") // the simulator repeats its output for each connection
+	console.ReadUntil(t, serial, "login:") // the simulator repeats its output for each connection
 	require.NoError(t, serial.WriteMessage(websocket.BinaryMessage, []byte("typed")))
-	readUntil(t, serial, "typed")
-	requireClosed(t, screen, websocket.CloseServiceRestart, "KubeVirt was interrupted")
-	readUntil(t, env.openConsole(system, preservingConsole, operator), "RFB")
+	console.ReadUntil(t, serial, "typed")
+	console.RequireClosed(t, screen, websocket.CloseServiceRestart, "KubeVirt was interrupted")
+	console.ReadUntil(t, env.openConsole(system, preservingConsole, operator), "RFB")
 }
 
 func TestConsolesAreNotTakenBackFromAnotherReplica(t *testing.T) {
@@ -94,17 +95,17 @@ func TestConsolesAreNotTakenBackFromAnotherReplica(t *testing.T) {
 	winners := map[redfish.ConsoleKind]*websocket.Conn{}
 	for kind, greeting := range map[redfish.ConsoleKind]string{redfish.SerialConsole: "login:", redfish.GraphicalConsole: "RFB"} {
 		first := env.openConsole(system, kind, operator)
-		readUntil(t, first, greeting)
-		winners[kind], _ = dialConsole(t, other.URL, system, kind, operator)
-		readUntil(t, winners[kind], greeting)
+		console.ReadUntil(t, first, greeting)
+		winners[kind], _ = console.Dial(t, other.URL, system, kind, operator)
+		console.ReadUntil(t, winners[kind], greeting)
 		losers = append(losers, first)
 	}
-	automatic, _ := dialConsole(t, other.URL, system, preservingConsole, operator)
+	automatic, _ := console.Dial(t, other.URL, system, preservingConsole, operator)
 	for _, loser := range append(losers, automatic) {
-		requireClosed(t, loser, 4409, "client")
+		console.RequireClosed(t, loser, 4409, "client")
 	}
 	require.NoError(t, winners[redfish.SerialConsole].WriteMessage(websocket.BinaryMessage, []byte("typed")))
-	readUntil(t, winners[redfish.SerialConsole], "typed")
+	console.ReadUntil(t, winners[redfish.SerialConsole], "typed")
 	require.NoError(t, winners[redfish.GraphicalConsole].WriteMessage(websocket.BinaryMessage, []byte("RFB 003.008\n")))
-	readUntil(t, winners[redfish.GraphicalConsole], "\x01\x01") // the security types
+	console.ReadUntil(t, winners[redfish.GraphicalConsole], "\x01\x01") // the security types
 }

@@ -2,10 +2,8 @@ package e2e
 
 import (
 	"bytes"
-	"crypto/tls"
 	"image/png"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -17,7 +15,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/console"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // enableConsoles restarts the server with consoles on.
@@ -28,48 +27,11 @@ func (env *tenantEnv) enableConsoles() *tenantEnv {
 	return env
 }
 
-// dialConsole returns a nil connection unless the status is 101.
-func dialConsole(t *testing.T, server, system string, kind redfish.ConsoleKind, header http.Header) (*websocket.Conn, int) {
-	t.Helper()
-	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
-	uri := "wss" + strings.TrimPrefix(server, "https") + "/redfish/v1/Systems/" + system + "/Oem/KubeVirt/" + string(kind)
-	conn, response, err := dialer.DialContext(t.Context(), uri, header)
-	require.NotNil(t, response, err)
-	_ = response.Body.Close()
-	if conn != nil {
-		t.Cleanup(func() { _ = conn.Close() })
-		require.NoError(t, conn.SetReadDeadline(time.Now().Add(waitTimeout)))
-	}
-	return conn, response.StatusCode
-}
-
 func (env *tenantEnv) openConsole(system string, kind redfish.ConsoleKind, header http.Header) *websocket.Conn {
 	env.t.Helper()
-	conn, status := dialConsole(env.t, env.URL, system, kind, header)
+	conn, status := console.Dial(env.t, env.URL, system, kind, header)
 	require.Equal(env.t, http.StatusSwitchingProtocols, status)
 	return conn
-}
-
-// readUntil returns the output up to the message that completes text.
-func readUntil(t *testing.T, conn *websocket.Conn, text string) (output []byte) {
-	t.Helper()
-	for !bytes.Contains(output, []byte(text)) {
-		_, message, err := conn.ReadMessage()
-		require.NoError(t, err, "waiting for %q after %q", text, output)
-		output = append(output, message...)
-	}
-	return output
-}
-
-func requireClosed(t *testing.T, conn *websocket.Conn, code int, reason string) {
-	t.Helper()
-	for {
-		if _, _, err := conn.ReadMessage(); err != nil {
-			require.True(t, websocket.IsCloseError(err, code), err)
-			require.ErrorContains(t, err, reason)
-			return
-		}
-	}
 }
 
 func TestConsolesFollowTheGuestThroughAReboot(t *testing.T) {
@@ -79,25 +41,25 @@ func TestConsolesFollowTheGuestThroughAReboot(t *testing.T) {
 	serial, screen := env.openConsole(system, redfish.SerialConsole, operator), env.openConsole(system, redfish.GraphicalConsole, operator)
 	screenshots := env.openConsole(system, redfish.ScreenshotConsole, operator)
 	require.Equal(t, http.StatusNoContent, env.Reset(t, Operator, system, "On").Status)
-	readUntil(t, serial, "firmware")
+	console.ReadUntil(t, serial, "firmware")
 	require.NoError(t, serial.WriteMessage(websocket.BinaryMessage, []byte("typed")))
-	readUntil(t, serial, "typed")
-	readUntil(t, screen, "RFB 003.008")
-	_, err := png.Decode(bytes.NewReader(readUntil(t, screenshots, "PNG")))
+	console.ReadUntil(t, serial, "typed")
+	console.ReadUntil(t, screen, "RFB 003.008")
+	_, err := png.Decode(bytes.NewReader(console.ReadUntil(t, screenshots, "PNG")))
 	require.NoError(t, err)
 
 	require.Less(t, env.Reset(t, Operator, system, "ForceRestart").Status, http.StatusMultipleChoices)
-	requireClosed(t, screen, websocket.CloseServiceRestart, "restarted")
-	readUntil(t, serial, "firmware")
-	readUntil(t, env.openConsole(system, redfish.GraphicalConsole, operator), "RFB 003.008")
+	console.RequireClosed(t, screen, websocket.CloseServiceRestart, "restarted")
+	console.ReadUntil(t, serial, "firmware")
+	console.ReadUntil(t, env.openConsole(system, redfish.GraphicalConsole, operator), "RFB 003.008")
 
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		events, err := env.kube.CoreV1().Events("cp1").List(t.Context(), metav1.ListOptions{})
 		require.NoError(t, err)
 		return strings.Contains(events.String(), `User "operator1" opened the SerialConsole`)
-	}, waitTimeout, 10*time.Millisecond)
+	})
 	env.Stop()
-	requireClosed(t, serial, websocket.CloseGoingAway, "restarting")
+	console.RequireClosed(t, serial, websocket.CloseGoingAway, "restarting")
 	require.Contains(t, env.Log.String(), `"closed":"The service is restarting."`)
 }
 
@@ -106,18 +68,18 @@ func TestReplicasKnowWhoHasAConsole(t *testing.T) {
 	env := newTenantEnv(t).enableConsoles()
 	other := Start(t, env.config)
 	waitForHandshake := func(want int) {
-		poll.Until(t, func() bool {
-			conn, status := dialConsole(t, other.URL, "cp1.node-1", redfish.SerialConsole+"?takeOver=false", BasicHeader(Operator))
+		harness.Eventually(t, func() bool {
+			conn, status := console.Dial(t, other.URL, "cp1.node-1", redfish.SerialConsole+"?takeOver=false", BasicHeader(Operator))
 			require.True(t, conn == nil || status == want, "the console was taken over")
 			return status == want
-		}, waitTimeout, 10*time.Millisecond)
+		})
 	}
 	first := env.openConsole("cp1.node-1", redfish.SerialConsole, BasicHeader(Operator))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		events, err := env.kube.CoreV1().Events("cp1").List(t.Context(), metav1.ListOptions{})
 		require.NoError(t, err)
 		return strings.Contains(events.String(), "opened the SerialConsole")
-	}, waitTimeout, 10*time.Millisecond)
+	})
 	waitForHandshake(http.StatusConflict)
 	require.NoError(t, first.Close())
 	waitForHandshake(http.StatusSwitchingProtocols)
@@ -135,18 +97,18 @@ func TestKubernetesUsersNeedTheConsoleSubresource(t *testing.T) {
 	).enableConsoles()
 	for account, want := range map[string][3]int{"serial": {101, 403, 403}, "screen": {403, 101, 101}, "editor": {403, 403, 403}, "blind": {404, 404, 404}} {
 		for i, kind := range []redfish.ConsoleKind{redfish.SerialConsole, redfish.GraphicalConsole, redfish.ScreenshotConsole} {
-			_, status := dialConsole(t, env.URL, system, kind, bearer(fakeToken(account)))
+			_, status := console.Dial(t, env.URL, system, kind, bearer(fakeToken(account)))
 			require.Equal(t, want[i], status, "%s %s", account, kind)
 		}
 	}
-	_, status := dialConsole(t, env.URL, "cp1.node-1", redfish.SerialConsole, bearer(serialOnly.Token))
+	_, status := console.Dial(t, env.URL, "cp1.node-1", redfish.SerialConsole, bearer(serialOnly.Token))
 	require.Equal(t, http.StatusForbidden, status)
 
 	serial := env.openConsole(system, redfish.SerialConsole, bearer(serialOnly.Token))
-	readUntil(t, serial, "login:")
+	console.ReadUntil(t, serial, "login:")
 	env.cluster.SetUsers(serviceAccount("serial", see))
 	env.clockOffset.Add(int64(time.Minute))
-	requireClosed(t, serial, websocket.ClosePolicyViolation, "withdrawn")
+	console.RequireClosed(t, serial, websocket.ClosePolicyViolation, "withdrawn")
 }
 
 func TestPerVMCredentialsOpenOnlyTheirConsole(t *testing.T) {
@@ -155,12 +117,12 @@ func TestPerVMCredentialsOpenOnlyTheirConsole(t *testing.T) {
 	env.createSecret(bmcSecret("bmc", "owner", "pw-A"))
 	env.annotate("node-0", "bmc")
 	env.waitStatus(http.StatusOK, "owner", "pw-A", "Systems/cp1.node-0")
-	serial := env.openConsole("cp1.node-0", redfish.SerialConsole, basicAuth("owner", "pw-A"))
-	readUntil(t, serial, "login:")
-	other, _ := dialConsole(t, env.URL, "cp1.node-1", redfish.SerialConsole, basicAuth("owner", "pw-A"))
+	serial := env.openConsole("cp1.node-0", redfish.SerialConsole, harness.Basic("owner", "pw-A"))
+	console.ReadUntil(t, serial, "login:")
+	other, _ := console.Dial(t, env.URL, "cp1.node-1", redfish.SerialConsole, harness.Basic("owner", "pw-A"))
 	require.Nil(t, other)
 	require.NoError(t, env.secrets.Delete(t.Context(), "bmc", metav1.DeleteOptions{}))
-	requireClosed(t, serial, websocket.ClosePolicyViolation, "no longer valid")
+	console.RequireClosed(t, serial, websocket.ClosePolicyViolation, "no longer valid")
 }
 
 func TestConsoleNamesThePermissionThatTheServiceLacks(t *testing.T) {
@@ -173,9 +135,9 @@ func TestConsoleNamesThePermissionThatTheServiceLacks(t *testing.T) {
 	open := func(kind redfish.ConsoleKind) *websocket.Conn {
 		return env.openConsole("cp1.node-0", kind, BasicHeader(Operator))
 	}
-	requireClosed(t, open(redfish.SerialConsole), websocket.CloseInternalServerErr, "permission to get virtualmachineinstances/console")
-	requireClosed(t, open(redfish.ScreenshotConsole), websocket.CloseInternalServerErr, "vnc/screenshot")
-	readUntil(t, open(redfish.GraphicalConsole), "RFB")
+	console.RequireClosed(t, open(redfish.SerialConsole), websocket.CloseInternalServerErr, "permission to get virtualmachineinstances/console")
+	console.RequireClosed(t, open(redfish.ScreenshotConsole), websocket.CloseInternalServerErr, "vnc/screenshot")
+	console.ReadUntil(t, open(redfish.GraphicalConsole), "RFB")
 }
 
 func TestConsoleNamesTheDeviceThatTheVMLacks(t *testing.T) {
@@ -188,25 +150,6 @@ func TestConsoleNamesTheDeviceThatTheVMLacks(t *testing.T) {
 	for kind, device := range map[redfish.ConsoleKind]string{
 		redfish.SerialConsole: "serial console", redfish.GraphicalConsole: "graphics device", redfish.ScreenshotConsole: "graphics device",
 	} {
-		requireClosed(t, env.openConsole("cp1.node-1", kind, BasicHeader(Operator)), websocket.CloseInternalServerErr, "The VM has no "+device)
+		console.RequireClosed(t, env.openConsole("cp1.node-1", kind, BasicHeader(Operator)), websocket.CloseInternalServerErr, "The VM has no "+device)
 	}
-}
-
-func TestConsolesAreOffUntilConfigured(t *testing.T) {
-	t.Parallel()
-	_, kubeconfig := startOddCluster(t)
-	path := filepath.Join(t.TempDir(), "config.yaml")
-	writeFile(t, path, configYAML(Password))
-	_, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
-	serial, status := dialConsole(t, e.URL, "cp1.node-0", redfish.SerialConsole, BasicHeader(Operator))
-	require.Equal(t, http.StatusNotImplemented, status)
-
-	writeFile(t, path, configYAML(Password)+"console: {enabled: true}\n")
-	poll.Until(t, func() bool {
-		serial, _ = dialConsole(t, e.URL, "cp1.node-0", redfish.SerialConsole, BasicHeader(Operator))
-		return serial != nil
-	}, waitTimeout, 50*time.Millisecond)
-	readUntil(t, serial, "login:")
-	writeFile(t, path, configYAML(Password))
-	requireClosed(t, serial, websocket.ClosePolicyViolation, "turned off")
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The steps with which a Redfish client uses a VM that a [copier] has changed.
@@ -33,7 +34,7 @@ func (c *copier) vmi(t *testing.T) *virtv1.VirtualMachineInstance {
 func (c *copier) powerOff(t *testing.T) {
 	t.Helper()
 	c.reset(t, "ForceOff")
-	eventually(t, c.name+" has no VMI", func() bool { return c.vmi(t) == nil && !c.vm(t).Status.Created })
+	harness.Eventually(t, func() bool { return c.vmi(t) == nil && !c.vm(t).Status.Created }, c.name+" has no VMI")
 	c.WaitPower(t, Admin, c.id(), "Off")
 }
 
@@ -51,10 +52,10 @@ func (c *copier) insertNew(t *testing.T) (image string) {
 // waitBooted waits until a guest runs, and returns its VMI.
 func (c *copier) waitBooted(t *testing.T) (vmi *virtv1.VirtualMachineInstance) {
 	t.Helper()
-	eventually(t, c.name+" boots", func() bool {
+	harness.Eventually(t, func() bool {
 		vmi = c.vmi(t)
 		return hasBooted(vmi)
-	})
+	}, c.name+" boots")
 	return vmi
 }
 
@@ -80,10 +81,10 @@ func (c *copier) requireEndsOnDisk(t *testing.T) {
 		return
 	}
 	// A real installation takes minutes, in which the server restores the template.
-	eventually(t, "the template boots the disk again", func() bool { return bootsRootFirst(&c.vm(t).Spec.Template.Spec.Domain) })
+	harness.Eventually(t, func() bool { return bootsRootFirst(&c.vm(t).Spec.Template.Spec.Domain) }, "the template boots the disk again")
 	c.waitNoStateChanges(t)
 	c.triggerGuest(t, "reboot")
-	eventually(t, "the disk boots after "+c.bootHistory(t), func() bool { return c.vmiAnnotation(t, guest.KeyBootedFrom) == "root" })
+	harness.Eventually(t, func() bool { return c.vmiAnnotation(t, guest.KeyBootedFrom) == "root" }, "the disk boots after "+c.bootHistory(t))
 }
 
 // bootsRootFirst reports whether no override is left in a spec whose first disk is the root disk.
@@ -107,9 +108,9 @@ func (c *copier) requireInstallable(t *testing.T) {
 // waitNoMediaVolumes waits until every volume that the server has created is gone.
 func (c *copier) waitNoMediaVolumes(t *testing.T) {
 	t.Helper()
-	eventually(t, "no volume is leaked", func() bool {
+	harness.Eventually(t, func() bool {
 		return len(c.dataVolumes(t)) == 0 && !slices.ContainsFunc(c.pvcNames(t), func(name string) bool { return strings.HasPrefix(name, markers.Product) })
-	})
+	}, "no volume is leaked")
 }
 
 // pvcNames omits PVCs that are being deleted.
@@ -136,7 +137,7 @@ func (c *copier) cdSummary(t *testing.T) string {
 func (c *copier) waitOwned(t *testing.T, volume string) {
 	t.Helper()
 	uid := c.vm(t).UID
-	eventually(t, "the VM owns "+volume, func() bool {
+	harness.Eventually(t, func() bool {
 		return !slices.ContainsFunc(c.dataVolumes(t), func(v unstructured.Unstructured) bool { return v.GetName() == volume && !isOwnedBy(&v, uid) })
-	})
+	}, "the VM owns "+volume)
 }

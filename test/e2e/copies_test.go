@@ -1,12 +1,10 @@
 package e2e
 
 import (
-	"crypto/tls"
 	"fmt"
 	"maps"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -27,6 +25,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // copier changes a VM as snapshots, clones, backups and GitOps tools do, on the simulator or the lab.
@@ -47,11 +46,11 @@ func newCopier(t *testing.T, b *testVM, cluster *rest.Config) *copier {
 }
 
 // simulatedCopier starts a simulator with the VM, and a server. That is the program in E2E_BINARY, if it is set,
-// except with -short: `make test` always sets it, and a server in this process starts faster.
+// except with -short: a subprocess, or even reading the variable, would keep Go from reusing the package's result.
 func simulatedCopier(t *testing.T, opts sim.Options, m vmSpec) *copier {
 	t.Helper()
 	b, cluster := newTestVM(t, opts, m)
-	if os.Getenv(harness.BinaryVariable) != "" && !testing.Short() {
+	if !testing.Short() && os.Getenv(harness.BinaryVariable) != "" {
 		b.Product = serveBinary(t, cluster)
 		return newCopier(t, b, cluster.RESTConfig())
 	}
@@ -70,13 +69,8 @@ system_id_convention: enhanced
 chassis: [{name: cp1, namespace: cp1}]
 authentication: {users: [{username: ` + Admin + `, password: ` + Password + `, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
-	access, err := cluster.Kubeconfig()
-	require.NoError(t, err)
-	config, kubeconfig := filepath.Join(t.TempDir(), "config.yaml"), filepath.Join(t.TempDir(), "kubeconfig")
-	require.NoError(t, os.WriteFile(config, []byte(settings), 0o600))
-	require.NoError(t, os.WriteFile(kubeconfig, access, 0o600))
-	process, server := Serving(t, nil, "--config", config, "--kubeconfig", kubeconfig)
-	return &Product{URL: server.URL, Log: process.Log, http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}}
+	server := harness.Product(t).Serve(t, nil, "--config", harness.File(t, string(settings)), "--kubeconfig", simcluster.Kubeconfig(t, cluster))
+	return &Product{URL: server.URL, Log: server.Log, http: server.KeepAlive(t).HTTP}
 }
 
 // portableVM returns a UEFI VM with an installed system and a PXE server. Its disk is no PVC, so any copy of its spec
@@ -121,16 +115,16 @@ func (c *copier) run(t *testing.T, resource schema.GroupVersionResource, kind st
 	_, err := client.Create(t.Context(), object, metav1.CreateOptions{})
 	require.NoError(t, err)
 	field, value, _ := strings.Cut(done, "=")
-	eventually(t, name+" has "+done, func() bool {
+	harness.Eventually(t, func() bool {
 		found, err := client.Get(t.Context(), name, metav1.GetOptions{})
 		require.NoError(t, err)
 		status, _ := found.Object["status"].(map[string]any)
 		return fmt.Sprint(status[field]) == value
-	})
-	eventually(t, name+" has released the VM", func() bool {
+	}, name+" has "+done)
+	harness.Eventually(t, func() bool {
 		status := c.vm(t).Status
 		return status.SnapshotInProgress == nil && status.RestoreInProgress == nil
-	})
+	}, name+" has released the VM")
 	return name
 }
 
@@ -185,10 +179,10 @@ func (c *copier) delete(t *testing.T) {
 	c.powerOff(t)
 	vms, uid := c.virt.KubevirtV1().VirtualMachines(c.namespace), c.vm(t).UID
 	require.NoError(t, vms.Delete(t.Context(), c.name, metav1.DeleteOptions{}))
-	eventually(t, "the VM and its volumes are deleted", func() bool {
+	harness.Eventually(t, func() bool {
 		_, err := vms.Get(t.Context(), c.name, metav1.GetOptions{})
 		return apierrors.IsNotFound(err) && !slices.ContainsFunc(c.dataVolumes(t), func(v unstructured.Unstructured) bool { return isOwnedBy(&v, uid) })
-	})
+	}, "the VM and its volumes are deleted")
 }
 
 func isOwnedBy(object metav1.Object, uid types.UID) bool {
@@ -210,10 +204,10 @@ func (c *copier) restoreFromBackup(t *testing.T) (volume string) {
 		restored.SetName(volume)
 		restored.SetLabels(saved.GetLabels())
 		restored.SetAnnotations(saved.GetAnnotations())
-		eventually(t, "the old PVC is deleted", func() bool {
+		harness.Eventually(t, func() bool {
 			_, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), volume, metav1.GetOptions{})
 			return apierrors.IsNotFound(err)
-		})
+		}, "the old PVC is deleted")
 		_, err = client.Create(t.Context(), restored, metav1.CreateOptions{})
 		require.NoError(t, err)
 	}
@@ -245,9 +239,9 @@ func (c *copier) waitSeen(t *testing.T) {
 	t.Helper()
 	want := c.newName("seen")
 	c.update(t, func(vm *virtv1.VirtualMachine) { vm.Spec.Template.Spec.Domain.Chassis = &virtv1.Chassis{Asset: want} })
-	eventually(t, "the server has seen "+c.name, func() bool {
+	harness.Eventually(t, func() bool {
 		return c.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+c.id(), nil).Body["AssetTag"] == want
-	})
+	}, "the server has seen "+c.name)
 }
 
 func (c *copier) dataVolumes(t *testing.T) []unstructured.Unstructured {

@@ -92,7 +92,7 @@ func (p *CrashingProduct) Do(method, path string, body any) Response {
 			}
 		}()
 		var err error
-		resp, err = run.product.try(ctx, Admin, method, path, body)
+		resp, err = run.product.with(BasicHeader(Admin)).Send(ctx, method+" "+path, body)
 		return err == nil && !run.crashed.Load() && resp.Status < http.StatusInternalServerError
 	}, "%s %s: %+v", method, path, &resp)
 	return resp

@@ -27,7 +27,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -50,9 +51,9 @@ func (p *CrashingProduct) waitPower(state string) {
 // requireRestarted requires a new running VMI, an unchanged spec and no leftover annotations.
 func requireRestarted(p *CrashingProduct, cluster *sim.Server, before *virtv1.VirtualMachine, uid any) {
 	p.t.Helper()
-	client := virtClient(p.t, cluster)
+	client := simcluster.Virt(p.t, cluster)
 	p.waitPower("On")
-	require.NotEqual(p.t, uid, vmiUID(p.t, client, "cp1", "node-0"))
+	require.NotEqual(p.t, uid, simcluster.VMIUID(p.t, client, "cp1", "node-0"))
 	// A start request is recorded in a write of its own, which the VMI can overtake.
 	p.eventually("the start is recorded", func() bool {
 		return !strings.Contains(readVM(p.t, client, "cp1", "node-0").Annotations[markers.PowerOn], `"waiting"`)
@@ -88,7 +89,7 @@ func terminatesOnReboot(vm *virtv1.VirtualMachine) bool {
 // eventually polls condition, restarting the server as needed.
 func (p *CrashingProduct) eventually(what string, condition func() bool) {
 	p.t.Helper()
-	poll.Until(p.t, func() bool { p.ensureRunning(); return condition() }, waitTimeout, 20*time.Millisecond, what)
+	harness.Eventually(p.t, func() bool { p.ensureRunning(); return condition() }, what)
 }
 
 func (p *CrashingProduct) mediaAction(action string, body any) {
@@ -99,22 +100,17 @@ func (p *CrashingProduct) mediaAction(action string, body any) {
 
 // reinstall sends an installer's requests back to back. The VM must boot the image once, then the disk.
 func reinstall(p *CrashingProduct, cluster *sim.Server) {
-	reinstallFrom(p, cluster, httptest.NewServer(http.HandlerFunc(serveLiveImage)), map[string]any{})
+	reinstallFrom(p, cluster, harness.Serve(p.t, plainDownload(liveImage)), map[string]any{})
 }
 
 // reinstallUnverified uses the built-in importer, because CDI before 1.66 cannot skip TLS verification.
 func reinstallUnverified(p *CrashingProduct, cluster *sim.Server) {
-	reinstallFrom(p, cluster, httptest.NewTLSServer(http.HandlerFunc(serveLiveImage)), map[string]any{"VerifyCertificate": false})
-}
-
-func serveLiveImage(w http.ResponseWriter, _ *http.Request) {
-	_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
+	reinstallFrom(p, cluster, serveSelfSigned(p.t, plainDownload(liveImage)), map[string]any{"VerifyCertificate": false})
 }
 
 func reinstallFrom(p *CrashingProduct, cluster *sim.Server, image *httptest.Server, medium map[string]any) {
-	p.t.Cleanup(image.Close)
 	medium["Image"] = image.URL + "/agent.iso"
-	client := virtClient(p.t, cluster)
+	client := simcluster.Virt(p.t, cluster)
 	before, objects, log := readVM(p.t, client, "cp1", "node-0"), importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
 	p.reset("ForceOff")
 	p.mediaAction("InsertMedia", medium)
@@ -142,11 +138,8 @@ func reinstallFrom(p *CrashingProduct, cluster *sim.Server, image *httptest.Serv
 
 // adoptLegacyInstall has the server finish an installation that the legacy implementation began, then ejects.
 func adoptLegacyInstall(p *CrashingProduct, cluster *sim.Server) {
-	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = io.WriteString(w, "GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10))
-	}))
-	p.t.Cleanup(image.Close)
-	virt, kube := virtClient(p.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
+	image := harness.Serve(p.t, plainDownload(liveImage))
+	virt, kube := simcluster.Virt(p.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
 	p.reset("ForceOff")
 	p.waitPower("Off")
 	before, objects, log := readVM(p.t, virt, "cp1", "node-0"), importObjects(p.t, cluster, "cp1"), guestLog(p, cluster, "")
@@ -188,16 +181,13 @@ func (p *CrashingProduct) setOverride(target, enabled string) {
 // publishImage serves an image with the given guest content and returns the InsertMedia body.
 func publishImage(t testing.TB, content string) map[string]any {
 	t.Helper()
-	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = io.WriteString(w, "GUEST-CONTENT "+content+"\n"+strings.Repeat("\x00", 64<<10))
-	}))
-	t.Cleanup(image.Close)
+	image := harness.Serve(t, plainDownload(guestImage(content)))
 	return map[string]any{"Image": image.URL + "/a.iso"}
 }
 
 // deployWithIronic boots an installer that powers off from inside. The VM must stay off.
 func deployWithIronic(p *CrashingProduct, cluster *sim.Server) {
-	client := virtClient(p.t, cluster)
+	client := simcluster.Virt(p.t, cluster)
 	patch := []byte(`{"metadata":{"annotations":{"` + markers.RunStrategy + `":"RerunOnFailure"}}}`)
 	_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(p.t, err)
@@ -253,7 +243,7 @@ func bootLiveISO(p *CrashingProduct, cluster *sim.Server) {
 
 // bootFromNetwork boots from the network once, then from disk.
 func bootFromNetwork(p *CrashingProduct, cluster *sim.Server) {
-	client := virtClient(p.t, cluster)
+	client := simcluster.Virt(p.t, cluster)
 	patch := []byte(`{"spec":{"template":{"metadata":{"annotations":{"` + guest.KeyContentOf + `machine":"live"}}}}}`)
 	before, err := client.KubevirtV1().VirtualMachines("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, patch, metav1.PatchOptions{})
 	require.NoError(p.t, err)
@@ -273,7 +263,7 @@ func bootFromNetwork(p *CrashingProduct, cluster *sim.Server) {
 // hasGatesOff reports whether the cluster lacks RebootPolicy and media hotplug.
 func hasGatesOff(t testing.TB, cluster *sim.Server) bool {
 	t.Helper()
-	kv, err := virtClient(t, cluster).KubevirtV1().KubeVirts("kubevirt").Get(t.Context(), "kubevirt", metav1.GetOptions{})
+	kv, err := simcluster.Virt(t, cluster).KubevirtV1().KubeVirts("kubevirt").Get(t.Context(), "kubevirt", metav1.GetOptions{})
 	require.NoError(t, err)
 	config := kv.Spec.Configuration.DeveloperConfiguration
 	return config != nil && len(config.DisabledFeatureGates) > 0
@@ -289,7 +279,7 @@ func (p *CrashingProduct) requireDiskBootsNext(cluster *sim.Server, log, device 
 		p.reset("On")
 	} else {
 		reboot := []byte(`{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`)
-		_, err := virtClient(p.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
+		_, err := simcluster.Virt(p.t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Patch(p.t.Context(), "node-0", types.MergePatchType, reboot, metav1.PatchOptions{})
 		require.NoError(p.t, err)
 	}
 	p.eventually("it boots again", func() bool { return len(bootDevices(guestLog(p, cluster, log))) > 1 })
@@ -319,10 +309,7 @@ func bootRebuiltISO(p *CrashingProduct, cluster *sim.Server) {
 
 // shareImport inserts one image into two VMs. It must survive the first eject.
 func shareImport(p *CrashingProduct, cluster *sim.Server) {
-	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "agent.iso", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat("\x00", 64<<10)))
-	}))
-	p.t.Cleanup(image.Close)
+	image := harness.Serve(p.t, liveImage)
 	objects := importObjects(p.t, cluster, "cp1")
 	drive := func(n int) string { return fmt.Sprintf("/redfish/v1/Systems/cp1.node-%d/VirtualMedia/Cd", n) }
 	act := func(n int, action string, body any) {
@@ -355,7 +342,7 @@ func shareImport(p *CrashingProduct, cluster *sim.Server) {
 // sharesMedium reports whether the VM's CD uses a shared DataVolume.
 func sharesMedium(t testing.TB, cluster *sim.Server, name string) bool {
 	t.Helper()
-	return strings.Contains(readVM(t, virtClient(t, cluster), "cp1", name).Annotations[markers.MediaCd], `"shared":1`)
+	return strings.Contains(readVM(t, simcluster.Virt(t, cluster), "cp1", name).Annotations[markers.MediaCd], `"shared":1`)
 }
 
 func sharedVolumeOwnerCounts(t testing.TB, cluster *sim.Server) string {
@@ -376,7 +363,7 @@ func sharedVolumeOwnerCounts(t testing.TB, cluster *sim.Server) string {
 // insertAndEject inserts into the running VM or, with power, into the stopped VM and starts it.
 func insertAndEject(p *CrashingProduct, cluster *sim.Server, power bool) {
 	s := serveImages(p.t)
-	client := virtClient(p.t, cluster)
+	client := simcluster.Virt(p.t, cluster)
 	before := readVM(p.t, client, "cp1", "node-0")
 	cd := cdURI("cp1.node-0")
 	if power {
@@ -393,22 +380,22 @@ func insertAndEject(p *CrashingProduct, cluster *sim.Server, power bool) {
 	a = p.Do(http.MethodPost, cd+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
 	require.Equal(p.t, http.StatusNoContent, a.Status, a.Text)
 	p.Becomes(cd, func(body map[string]any) bool { return body["Inserted"] == false })
-	poll.Until(p.t, func() bool { p.ensureRunning(); return len(importObjects(p.t, cluster, "cp1")) == 6 }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(p.t, func() bool { p.ensureRunning(); return len(importObjects(p.t, cluster, "cp1")) == 6 })
 	vm := readVM(p.t, client, "cp1", "node-0")
 	require.Equal(p.t, before.Spec.Template.Spec.Volumes, vm.Spec.Template.Spec.Volumes)
 }
 
 var crashScenarios = map[string]crashScenario{
 	"off, and on while it shuts down": func(p *CrashingProduct, cluster *sim.Server) {
-		client := virtClient(p.t, cluster)
-		before, uid := readVM(p.t, client, "cp1", "node-0"), vmiUID(p.t, client, "cp1", "node-0")
+		client := simcluster.Virt(p.t, cluster)
+		before, uid := readVM(p.t, client, "cp1", "node-0"), simcluster.VMIUID(p.t, client, "cp1", "node-0")
 		p.reset("GracefulShutdown")
 		p.reset("On")
 		requireRestarted(p, cluster, before, uid)
 	},
 	"restart by force": func(p *CrashingProduct, cluster *sim.Server) {
-		client := virtClient(p.t, cluster)
-		before, uid := readVM(p.t, client, "cp1", "node-0"), vmiUID(p.t, client, "cp1", "node-0")
+		client := simcluster.Virt(p.t, cluster)
+		before, uid := readVM(p.t, client, "cp1", "node-0"), simcluster.VMIUID(p.t, client, "cp1", "node-0")
 		p.reset("ForceOff")
 		p.reset("ForceRestart")
 		requireRestarted(p, cluster, before, uid)
@@ -428,7 +415,7 @@ var crashScenarios = map[string]crashScenario{
 		p.reset("On")
 		p.reset("ForceOff")
 		p.waitPower("Off")
-		require.Equal(p.t, virtv1.RunStrategyHalted, *readVM(p.t, virtClient(p.t, cluster), "cp1", "node-0").Spec.RunStrategy)
+		require.Equal(p.t, virtv1.RunStrategyHalted, *readVM(p.t, simcluster.Virt(p.t, cluster), "cp1", "node-0").Spec.RunStrategy)
 	},
 }
 
@@ -468,11 +455,9 @@ func stride() int { return tier.Size(4, 1) }
 // runWithCrash crashes the server at the given point and returns the number of crash points.
 func runWithCrash(t *testing.T, scenario crashScenario, gates map[string]bool, at int) int {
 	t.Helper()
-	cluster, err := sim.Start(t.Context(), sim.Options{
+	cluster := simcluster.Start(t, sim.Options{
 		Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 200 * time.Millisecond}, CDI: "1.65", Program: runImporter, Gates: gates,
 	})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
 	p := StartCrashing(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}, TakeOverAfter: 50 * time.Millisecond,

@@ -11,17 +11,17 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/kubernetes"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
-	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -44,9 +44,7 @@ const serviceUser = "system:serviceaccount:kubevirt-redfish:kubevirt-redfish"
 // newTenantEnv gives the server the listed permissions, or all if there are none.
 func newTenantEnv(t *testing.T, permissions ...sim.Permission) *tenantEnv {
 	t.Helper()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: serviceUser, Token: "of the service", Rights: permissions}}})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: serviceUser, Token: "of the service", Rights: permissions}}})
 	client, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})
@@ -116,20 +114,14 @@ func (env *tenantEnv) uid(vmName string) string {
 // status returns the status of a GET with Basic authentication.
 func (env *tenantEnv) status(user, password, path string) int {
 	env.t.Helper()
-	return env.Send(env.t, basicAuth(user, password), "GET /redfish/v1/"+path, nil).Status
-}
-
-func basicAuth(user, password string) http.Header {
-	r := &http.Request{Header: http.Header{}}
-	r.SetBasicAuth(user, password)
-	return r.Header
+	return env.Send(env.t, harness.Basic(user, password), "GET /redfish/v1/"+path, nil).Status
 }
 
 // waitStatus polls slowly, because wrong passwords lock out the client address.
 func (env *tenantEnv) waitStatus(status int, user, password, path string) {
 	env.t.Helper()
 	if env.status(user, password, path) != status {
-		poll.Until(env.t, func() bool { return env.status(user, password, path) == status }, waitTimeout, 300*time.Millisecond)
+		poll.Until(env.t, func() bool { return env.status(user, password, path) == status }, harness.Timeout, 300*time.Millisecond)
 	}
 }
 
@@ -186,20 +178,20 @@ func TestVMCredentialsExposeOnlyThatVM(t *testing.T) {
 			for vmName, password := range map[string]string{"cp1.node-0": "password of 0", "cp1.node-1": "password of 1"} {
 				env.waitStatus(http.StatusOK, "admin", password, "Systems/"+vmName)
 				for _, collection := range []string{"Systems", "Managers", "Chassis"} {
-					a := env.Send(t, basicAuth("admin", password), "GET /redfish/v1/"+collection, nil)
+					a := env.Send(t, harness.Basic("admin", password), "GET /redfish/v1/"+collection, nil)
 					require.Equal(t, []any{map[string]any{"@odata.id": "/redfish/v1/" + collection + "/" + vmName}}, a.Body["Members"])
 				}
-				seen := env.crawl(basicAuth("admin", password))
+				seen := env.crawl(harness.Basic("admin", password))
 				require.Contains(t, seen, "/redfish/v1/Systems/"+vmName+"/VirtualMedia/Cd")
 				for uri, status := range seen {
 					require.Equal(t, http.StatusOK, status, uri)
 				}
-				for uri := range env.crawl(basicAuth(string(Admin), Password)) {
+				for uri := range env.crawl(BasicHeader(Admin)) {
 					want := http.StatusOK
 					if _, ok := seen[uri]; !ok {
 						want = http.StatusNotFound
 					}
-					require.Equal(t, want, env.Send(t, basicAuth("admin", password), "GET "+uri, nil).Status, uri)
+					require.Equal(t, want, env.Send(t, harness.Basic("admin", password), "GET "+uri, nil).Status, uri)
 				}
 			}
 			require.Equal(t, http.StatusUnauthorized, env.status("admin", "wrong", "Systems/cp1.node-0"))
@@ -216,7 +208,7 @@ func TestVMCredentialsGrantOperatorPrivileges(t *testing.T) {
 	env.storeHashes(map[string][2]string{"node-0": {"admin", "pw-0"}, "node-1": {"admin", "pw-1"}})
 	env.waitStatus(http.StatusOK, "admin", "pw-0", "Systems/cp1.node-0")
 	send := func(request string, body any) int {
-		return env.Send(t, basicAuth("admin", "pw-0"), request, body).Status
+		return env.Send(t, harness.Basic("admin", "pw-0"), request, body).Status
 	}
 	require.Equal(t, http.StatusNoContent, send("POST /redfish/v1/Systems/cp1.node-0/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "ForceOff"}))
 	require.Equal(t, http.StatusNotFound, send("POST /redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "ForceOff"}))
@@ -243,11 +235,11 @@ func TestSessionCoversAllVMsWithTheSameCredentials(t *testing.T) {
 	env.waitStatus(http.StatusOK, "bmc", "the same", "Systems/cp1.node-0")
 	s := logIn(t, env.Product, "bmc", "the same")
 	for _, p := range []*Product{env.Product, other} {
-		poll.Until(t, func() bool {
+		harness.Eventually(t, func() bool {
 			a := p.Send(t, s.header(), "GET /redfish/v1/Systems", nil)
 			members, _ := a.Body["Members"].([]any)
 			return a.Status == http.StatusOK && len(members) == 2
-		}, waitTimeout, 5*time.Millisecond)
+		})
 		require.Equal(t, http.StatusNotFound, s.status(t, p, "/redfish/v1/Systems/cp1.node-1"))
 	}
 	before := env.Calls.Load()
@@ -346,7 +338,7 @@ func TestOnlyLabeledCredentialSecretsAreUsed(t *testing.T) {
 				env.waitStatus(test.want, "admin", "pw-A", "Systems/cp1.node-0")
 				return
 			}
-			poll.Until(t, func() bool { return strings.Contains(env.Log.String(), "cannot use BMC credentials Secret") }, waitTimeout, 5*time.Millisecond)
+			harness.Eventually(t, func() bool { return strings.Contains(env.Log.String(), "cannot use BMC credentials Secret") })
 			require.Equal(t, test.want, env.status("admin", "pw-A", "Systems/cp1.node-0"))
 			require.Equal(t, test.want, env.status("admin", "", "Systems/cp1.node-0"))
 			require.NotContains(t, env.Log.String(), "pw-A")
@@ -367,12 +359,12 @@ func TestOldHashIsInvalidForARecreatedVM(t *testing.T) {
 	gone := func(path string) func() bool {
 		return func() bool { return env.Do(t, Admin, http.MethodGet, path, nil).Status == http.StatusNotFound }
 	}
-	poll.Until(t, gone("/redfish/v1/Systems/cp1.node-0"), waitTimeout, 5*time.Millisecond)
+	harness.Eventually(t, gone("/redfish/v1/Systems/cp1.node-0"))
 	env.waitStatus(http.StatusUnauthorized, "admin", "pw-0", "Systems")
 	vm.ResourceVersion, vm.UID = "", ""
 	_, err = vms.Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool { return !gone("/redfish/v1/Systems/cp1.node-0")() }, waitTimeout, 5*time.Millisecond)
+	harness.Eventually(t, func() bool { return !gone("/redfish/v1/Systems/cp1.node-0")() })
 	require.Equal(t, http.StatusUnauthorized, env.status("admin", "pw-0", "Systems/cp1.node-0"))
 	require.Equal(t, http.StatusUnauthorized, s.status(t, env.Product, "/redfish/v1/Systems/cp1.node-0"))
 	env.storeHashes(map[string][2]string{"node-0": {"admin", "pw-0"}})
@@ -392,27 +384,14 @@ func TestCachedCredentialsWorkDuringAnAPIOutage(t *testing.T) {
 	}
 }
 
-// manifestPermissions returns a manifest's RBAC rules, limited to namespaces if any are given.
-func manifestPermissions(t *testing.T, name string, namespaces ...string) (permissions []sim.Permission) {
-	t.Helper()
-	text := []byte(readManifest(name))
-	first, _, _ := strings.Cut(string(text), "\n---\n")
-	var role rbacv1.ClusterRole
-	require.NoError(t, yaml.Unmarshal([]byte(first), &role))
-	for _, rule := range role.Rules {
-		permissions = append(permissions, sim.Permission{Groups: rule.APIGroups, Resources: rule.Resources, Verbs: rule.Verbs, Namespaces: namespaces})
-	}
-	return permissions
-}
-
 // Without the permission, the controller's hashes still work.
 func TestCredentialSecretsNeedOnlyGetPermission(t *testing.T) {
 	t.Parallel()
 	for name, granted := range map[string]bool{"with permission": true, "without": false} {
 		t.Run(name, func(t *testing.T) {
-			permissions := append(manifestPermissions(t, "machines", "cp1"), manifestPermissions(t, "own", serverNamespace)...)
+			permissions := append(simcluster.Permissions(t, "machines", "cp1"), simcluster.Permissions(t, "own", serverNamespace)...)
 			if granted {
-				permissions = append(permissions, manifestPermissions(t, "bmc-credentials", "cp1")...)
+				permissions = append(permissions, simcluster.Permissions(t, "bmc-credentials", "cp1")...)
 			}
 			env := newTenantEnv(t, permissions...)
 			env.storeHashes(map[string][2]string{"node-1": {"second", "pw-1"}})
@@ -423,7 +402,7 @@ func TestCredentialSecretsNeedOnlyGetPermission(t *testing.T) {
 				env.waitStatus(http.StatusOK, "admin", "pw-A", "Systems/cp1.node-0")
 				return
 			}
-			poll.Until(t, func() bool { return strings.Contains(env.Log.String(), "get secrets") }, waitTimeout, 5*time.Millisecond)
+			harness.Eventually(t, func() bool { return strings.Contains(env.Log.String(), "get secrets") })
 			require.Equal(t, http.StatusUnauthorized, env.status("admin", "pw-A", "Systems/cp1.node-0"))
 		})
 	}

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -18,7 +17,7 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const eventServiceURI = "/redfish/v1/EventService"
@@ -41,15 +40,13 @@ func parseEvent(text []byte) (eventRecord, error) {
 	return eventRecord{event.Events[0].MessageID, event.Events[0].OriginOfCondition.ID}, nil
 }
 
+var acceptEvents = http.Header{"Accept": {"text/event-stream"}}
+
 // openStream reads server-sent events into a channel, which closes when the stream ends.
 func openStream(t *testing.T, p *Product, header http.Header) <-chan eventRecord {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, p.URL+eventServiceURI+"/SSE", nil)
-	require.NoError(t, err)
-	r.Header = header.Clone()
-	r.Header.Set("Accept", "text/event-stream")
-	response, err := p.Client().Do(r) //nolint:bodyclose // the reader does it
+	response, err := p.with(header).With(acceptEvents).Open(ctx, "GET "+eventServiceURI+"/SSE", nil) //nolint:bodyclose // the reader does it
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, response.StatusCode)
 	events, done := make(chan eventRecord, 1000), make(chan struct{})
@@ -72,7 +69,7 @@ func openStream(t *testing.T, p *Product, header http.Header) <-chan eventRecord
 // awaitEvent waits for the message about the system and returns the events before it.
 func awaitEvent(t *testing.T, from <-chan eventRecord, message, system string) (before []eventRecord) {
 	t.Helper()
-	limit := time.After(waitTimeout)
+	limit := time.After(harness.Timeout)
 	for {
 		select {
 		case h, open := <-from:
@@ -91,7 +88,7 @@ func TestStreamsReportChangesFromAnyReplica(t *testing.T) {
 	t.Parallel()
 	both, _ := startReplicas(t, 2)
 	a, b := both[0], both[1]
-	operator, admin := openStream(t, b, basicAuth(string(Operator), Password)), openStream(t, a, basicAuth(string(Admin), Password))
+	operator, admin := openStream(t, b, BasicHeader(Operator)), openStream(t, a, BasicHeader(Admin))
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	for _, events := range []<-chan eventRecord{operator, admin} {
 		awaitEvent(t, events, "ResourcePoweringOn", "cp1.node-1")
@@ -107,7 +104,7 @@ func TestStreamsReportChangesFromAnyReplica(t *testing.T) {
 func TestStreamsOmitHiddenVMs(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
-	operator, admin := openStream(t, p, basicAuth(string(Operator), Password)), openStream(t, p, basicAuth(string(Admin), Password))
+	operator, admin := openStream(t, p, BasicHeader(Operator)), openStream(t, p, BasicHeader(Admin))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-2", "On").Status)
 	awaitEvent(t, admin, "ResourcePoweredOn", "cp1.node-2")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
@@ -154,13 +151,13 @@ func TestStreamsCloseWhenAccessIsRevoked(t *testing.T) {
 	a, b := both[0], both[1]
 	body := map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "ReadOnly"}
 	require.Equal(t, http.StatusCreated, a.Do(t, Admin, http.MethodPost, accountsURI, body).Status)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, time.Millisecond)
+	harness.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK })
 	operator, created := logIn(t, b, Operator, Password), logIn(t, b, "made", "pw-A-long")
-	loggedOut, deleted, unaffected := openStream(t, b, operator.header()), openStream(t, b, created.header()), openStream(t, b, basicAuth(string(Admin), Password))
+	loggedOut, deleted, unaffected := openStream(t, b, operator.header()), openStream(t, b, created.header()), openStream(t, b, BasicHeader(Admin))
 	require.Equal(t, http.StatusNoContent, a.Send(t, operator.header(), "DELETE "+operator.uri, nil).Status)
 	require.Equal(t, http.StatusNoContent, a.Do(t, Admin, http.MethodDelete, accountsURI+"/made", nil).Status)
-	poll.Until(t, func() bool { return created.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
-	poll.Until(t, func() bool { return operator.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
+	harness.Eventually(t, func() bool { return created.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized })
+	harness.Eventually(t, func() bool { return operator.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized })
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	awaitEvent(t, unaffected, "ResourcePoweredOn", "cp1.node-1")
 	for _, events := range []<-chan eventRecord{loggedOut, deleted} {
@@ -181,7 +178,7 @@ type receiver struct {
 func newReceiver(t *testing.T) *receiver {
 	t.Helper()
 	r := &receiver{events: make(chan eventRecord, 1000)}
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+	server := harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		r.attempts.Add(1)
 		if r.hold != nil {
 			<-r.hold
@@ -195,7 +192,6 @@ func newReceiver(t *testing.T) *receiver {
 			r.events <- record
 		}
 	}))
-	t.Cleanup(server.Close)
 	r.url = server.URL
 	return r
 }
@@ -214,7 +210,7 @@ func (r *receiver) subscribe(t *testing.T, p *Product, user auth.UserName) (uri 
 func (r *receiver) waitForDelivery(t *testing.T, p *Product) {
 	t.Helper()
 	targets := []string{"Pxe", "Hdd"}
-	deadline := time.Now().Add(waitTimeout)
+	deadline := time.Now().Add(harness.Timeout)
 	for i := 0; ; i++ {
 		require.True(t, time.Now().Before(deadline), "no event is delivered")
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": targets[i%2], "BootSourceOverrideEnabled": "Once"}}
@@ -234,7 +230,7 @@ func TestOneReplicaDeliversEachEventOnce(t *testing.T) {
 	a, b := both[0], both[1]
 	r := newReceiver(t)
 	uri := r.subscribe(t, b, Admin)
-	poll.Until(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return a.Do(t, Admin, http.MethodGet, uri, nil).Status == http.StatusOK })
 	r.waitForDelivery(t, a)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	count := 0
@@ -267,7 +263,7 @@ func TestFailingReceiversDoNotBlockOthers(t *testing.T) {
 	healthy.waitForDelivery(t, p)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	awaitEvent(t, healthy.events, "ResourcePoweredOn", "cp1.node-1")
-	poll.Until(t, func() bool { return failing.attempts.Load() >= 3 }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return failing.attempts.Load() >= 3 })
 	require.Empty(t, failing.events)
 	failing.status.Store(0)
 	awaitEvent(t, failing.events, "ResourcePoweredOn", "cp1.node-1")

@@ -1,9 +1,7 @@
 package e2e
 
 import (
-	_ "embed"
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
@@ -12,17 +10,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
-
-//go:embed fleets/odd.yaml
-var oddFleetYAML string
 
 // OddFleet returns the default fleet in namespace cp1, plus VMs in unusual states and shapes in cp2.
 func OddFleet(t testing.TB) sim.Fleet {
 	t.Helper()
-	fleet, err := sim.ParseFleet(strings.NewReader(oddFleetYAML))
-	require.NoError(t, err)
-	return sim.DefaultFleet().Add(fleet)
+	return simcluster.OddFleet(t)
 }
 
 // Chassis returns the chassis for [OddFleet]: all of cp1, the labeled VMs of cp2, and a single VM of cp1.
@@ -39,9 +33,7 @@ func Odd(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
 	delays := sim.DefaultDelays()
 	delays.BackOff = time.Hour // cp2.crashing stays in CrashLoopBackOff
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t), Delays: &delays})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: OddFleet(t), Delays: &delays})
 	c := Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: []auth.Account{
 		User(t, Admin, auth.Administrator, auth.AllChassis),
 		User(t, Operator, auth.Operator, "single"),

@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // flow is one installer's sequence of requests, with assertions.
@@ -80,7 +81,7 @@ func runAgentInstall(t *testing.T, c *flowClient) {
 	c.finishInstall(t, "reboot")
 	c.waitBoots(t, "on:cd", "reboot:root")
 	c.waitOverrideConsumed(t)
-	eventually(t, "no condition is left", func() bool { return c.conditions(t) == "null" })
+	harness.Eventually(t, func() bool { return c.conditions(t) == "null" }, "no condition is left")
 	c.waitRunning(t)
 	c.reset(t, "ForceRestart")
 	c.waitBoots(t, "on:cd", "reboot:root", "on:root")
@@ -113,9 +114,9 @@ func runAgentReinstall(t *testing.T, c *flowClient) {
 	default:
 		c.waitBoots(t, "on:cd", "reboot:root", "on:cd", "warm:cd")
 		c.waitOverrideConsumed(t)
-		eventually(t, "a condition warns about the loop", func() bool { return strings.Contains(c.conditions(t), "boots from Cd again") })
+		harness.Eventually(t, func() bool { return strings.Contains(c.conditions(t), "boots from Cd again") }, "a condition warns about the loop")
 		c.reset(t, "ForceRestart")
-		eventually(t, "a power cycle ends it", func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") })
+		harness.Eventually(t, func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") }, "a power cycle ends it")
 	}
 	c.waitRunning(t)
 	before := c.bootHistory(t)
@@ -225,13 +226,13 @@ func runRebuiltISO(t *testing.T, c *flowClient) {
 	c.publish("installer after=1s then=stay")
 	c.insertAndBoot(t, "On")
 	c.waitBoots(t, "on:cd", "on:cd")
-	eventually(t, "the new image has installed", func() bool { return c.vmiAnnotation(t, guest.KeyInstalled) == "root" })
-	eventually(t, "the old volume is gone", func() bool { now := c.mediaPVCs(t); return len(now) == 1 && now[0] != pvcs[0] })
+	harness.Eventually(t, func() bool { return c.vmiAnnotation(t, guest.KeyInstalled) == "root" }, "the new image has installed")
+	harness.Eventually(t, func() bool { now := c.mediaPVCs(t); return len(now) == 1 && now[0] != pvcs[0] }, "the old volume is gone")
 	c.waitRunning(t)
 	c.publish("live")
 	c.insertAndBoot(t, "ForceRestart")
 	c.waitBoots(t, "on:cd", "on:cd", "on:cd")
-	eventually(t, "the newest image runs", func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) })
+	harness.Eventually(t, func() bool { return c.vmiAnnotation(t, guest.KeyProgram) == string(guest.Live) }, "the newest image runs")
 	c.cleanUp(t)
 }
 

@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // flowClient installs one VM from an image that it serves.
@@ -41,7 +42,7 @@ func (c *flowClient) insertAndBoot(t *testing.T, resetType string) {
 	boots, release := c.bootHistory(t), c.block()
 	start := time.Now()
 	// Retry, because a slow image server is treated as unchanged.
-	eventually(t, "the import is accepted", func() bool { return c.insert(t, c.id(), c.image()).Status == http.StatusAccepted })
+	harness.Eventually(t, func() bool { return c.insert(t, c.id(), c.image()).Status == http.StatusAccepted }, "the import is accepted")
 	c.setOverride(t, "Once", "Cd")
 	c.reset(t, resetType)
 	t.Logf("three calls took %s", time.Since(start))
@@ -49,7 +50,7 @@ func (c *flowClient) insertAndBoot(t *testing.T, resetType string) {
 	c.WaitPower(t, Admin, c.id(), "PoweringOn")
 	require.Contains(t, c.overrideState(t), "Once Cd")
 	require.Equal(t, true, c.Get(t, Admin, cdURI(c.id()))["Inserted"])
-	eventually(t, "the download starts", c.hasWaiters)
+	harness.Eventually(t, c.hasWaiters, "the download starts")
 	require.Equal(t, boots, c.bootHistory(t), "nothing is booted without the image")
 	release()
 }
@@ -108,18 +109,18 @@ func (c *flowClient) rebootPrefix() string {
 // waitOverrideConsumed checks both the system and the VM template.
 func (b *testVM) waitOverrideConsumed(t *testing.T) {
 	t.Helper()
-	eventually(t, "the override is consumed: "+b.overrideState(t), func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") })
-	eventually(t, "the reboot policy is removed: "+b.bootOrders(t), func() bool { return b.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil })
+	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed: "+b.overrideState(t))
+	harness.Eventually(t, func() bool { return b.vm(t).Spec.Template.Spec.Domain.RebootPolicy == nil }, "the reboot policy is removed: "+b.bootOrders(t))
 }
 
 // waitInstalled waits until a [waitingInstaller] has written the disk, and the server and KubeVirt have handled its start.
 // A real installation takes minutes, so they always have.
 func (b *testVM) waitInstalled(t *testing.T) {
 	t.Helper()
-	eventually(t, "the disk is written", func() bool { return b.vmiAnnotation(t, guest.KeyInstalled) == "root" })
+	harness.Eventually(t, func() bool { return b.vmiAnnotation(t, guest.KeyInstalled) == "root" }, "the disk is written")
 	b.waitOverrideConsumed(t)
 	// Until the server has recorded the start, it would start a guest that shuts down again.
-	eventually(t, "the start is recorded", func() bool { return !strings.Contains(b.vm(t).Annotations[markers.PowerOn], `"waiting"`) })
+	harness.Eventually(t, func() bool { return !strings.Contains(b.vm(t).Annotations[markers.PowerOn], `"waiting"`) }, "the start is recorded")
 	b.waitNoStateChanges(t)
 }
 
@@ -133,13 +134,13 @@ func (b *testVM) finishInstall(t *testing.T, action string) {
 // waitNoStateChanges waits until KubeVirt has removed the last start or stop request from the VM.
 func (b *testVM) waitNoStateChanges(t *testing.T) {
 	t.Helper()
-	eventually(t, "no request is pending", func() bool { return len(b.vm(t).Status.StateChangeRequests) == 0 })
+	harness.Eventually(t, func() bool { return len(b.vm(t).Status.StateChangeRequests) == 0 }, "no request is pending")
 }
 
 // waitRunning waits until the system reflects the current VMI, not a previous one.
 func (b *testVM) waitRunning(t *testing.T) {
 	t.Helper()
-	eventually(t, "it is on", func() bool {
+	harness.Eventually(t, func() bool {
 		vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(t.Context(), b.name, metav1.GetOptions{})
 		if err != nil || vmi.Status.Phase != virtv1.Running {
 			return false
@@ -148,7 +149,7 @@ func (b *testVM) waitRunning(t *testing.T) {
 		return system["PowerState"] == "On" && slices.ContainsFunc(vmi.Status.PhaseTransitionTimestamps, func(at virtv1.VirtualMachineInstancePhaseTransitionTimestamp) bool {
 			return at.Phase == virtv1.Running && at.PhaseTransitionTimestamp.UTC().Format(time.RFC3339) == system["LastResetTime"]
 		})
-	})
+	}, "it is on")
 }
 
 func (b *testVM) triggerGuest(t *testing.T, action string) {
@@ -174,7 +175,7 @@ func (c *flowClient) cleanUp(t *testing.T) {
 	c.reset(t, "ForceOff")
 	c.WaitPower(t, Admin, c.id(), "Off")
 	c.eject(t, c.id())
-	eventually(t, "no objects are leaked", func() bool { return len(c.mediaPVCs(t)) == 0 })
+	harness.Eventually(t, func() bool { return len(c.mediaPVCs(t)) == 0 }, "no objects are leaked")
 	secrets, err := c.kube.CoreV1().Secrets(c.namespace).List(t.Context(), metav1.ListOptions{LabelSelector: markers.ManagedBy + "=" + markers.Product})
 	require.NoError(t, err)
 	require.Empty(t, secrets.Items)
@@ -210,8 +211,7 @@ func serveISO(t testing.TB) *isoServer {
 	t.Helper()
 	s := &isoServer{}
 	s.block()()
-	s.Server = httptest.NewServer(s)
-	t.Cleanup(s.Close)
+	s.Server = harness.Serve(t, s)
 	return s
 }
 
@@ -258,6 +258,5 @@ func (s *isoServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	content, version := s.content, s.version
 	s.mu.Unlock()
 	w.Header().Set("ETag", fmt.Sprintf(`"%d"`, version))
-	text := "GUEST-CONTENT " + content + "\n" + strings.Repeat("\x00", 64<<10+512*version)
-	http.ServeContent(w, r, "agent.iso", time.Unix(1_700_000_000, 0), strings.NewReader(text))
+	guestImage(content).Padded(512*version).ServeHTTP(w, r)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -39,25 +40,20 @@ func (r *roundRobin) RoundTrip(request *http.Request) (*http.Response, error) {
 }
 
 func (r *roundRobin) waitInSync(a, b *Product) {
-	eventually(r.t, "the replicas are in sync", func() bool {
+	harness.Eventually(r.t, func() bool {
 		for _, uri := range r.uris {
 			if r.etag(a, uri) != r.etag(b, uri) {
 				return false
 			}
 		}
 		return true
-	})
+	}, "the replicas are in sync")
 }
 
 func (r *roundRobin) etag(p *Product, uri string) string {
-	read, err := http.NewRequestWithContext(r.t.Context(), http.MethodGet, p.URL+uri, nil)
-	require.NoError(r.t, err)
-	read.SetBasicAuth(string(Admin), Password)
-	resp, err := r.next.RoundTrip(read)
-	require.NoError(r.t, err)
-	require.NoError(r.t, resp.Body.Close())
-	require.Equal(r.t, http.StatusOK, resp.StatusCode)
-	return resp.Header.Get("ETag")
+	client := p.with(BasicHeader(Admin))
+	client.HTTP = &http.Client{Transport: r.next}
+	return client.Get(r.t, uri).Header.Get("ETag")
 }
 
 // Both replicas reconcile in the background, with or without leader election.

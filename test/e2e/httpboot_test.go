@@ -3,7 +3,6 @@ package e2e
 import (
 	"bytes"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -13,6 +12,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
@@ -35,7 +36,7 @@ func startHTTPBootVM(t *testing.T, gates map[string]bool) *httpBootVM {
 	t.Helper()
 	p, cluster := startFastCluster(t, sim.Options{Gates: gates})
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	vm := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: virtClient(t, cluster)}
+	vm := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: simcluster.Virt(t, cluster)}
 	return &httpBootVM{testVM: vm, cluster: cluster, images: serveImages(t)}
 }
 
@@ -59,7 +60,7 @@ func (b *httpBootVM) startFrom(t *testing.T, device string) {
 	t.Helper()
 	b.reset(t, "On")
 	b.WaitPower(t, Admin, httpBootID, "On")
-	eventually(t, "the guest boots from "+device, func() bool { return bootedFrom(t, b.cluster, b.name) == device })
+	harness.Eventually(t, func() bool { return bootedFrom(t, b.cluster, b.name) == device }, "the guest boots from "+device)
 }
 
 func (b *httpBootVM) powerOff(t *testing.T) {
@@ -70,9 +71,9 @@ func (b *httpBootVM) powerOff(t *testing.T) {
 
 func (b *httpBootVM) waitNoImage(t *testing.T) {
 	t.Helper()
-	eventually(t, "the image and its volume are gone", func() bool {
+	harness.Eventually(t, func() bool {
 		return b.image(t) == nil && !strings.Contains(strings.Join(importObjects(t, b.cluster, "cp1"), " "), "kubevirt-redfish-")
-	})
+	}, "the image and its volume are gone")
 }
 
 // Ironic's redfish-https interface neither clears the URI nor ejects anything.
@@ -87,7 +88,7 @@ func TestHTTPBootDeploymentLeavesNothingBehind(t *testing.T) {
 			require.Equal(t, http.StatusAccepted, b.Reset(t, Admin, httpBootID, "On").Status, "the start waits for the import")
 			close(b.images.released)
 			b.startFrom(t, markers.CdDisk)
-			eventually(t, "the override is consumed", func() bool { return b.overrideState(t) == "Disabled None UEFI" })
+			harness.Eventually(t, func() bool { return b.overrideState(t) == "Disabled None UEFI" }, "the override is consumed")
 
 			require.Equal(t, uri, b.setBoot(t, bootSettings{"BootSourceOverrideTarget": "Hdd", "BootSourceOverrideEnabled": "Continuous"}))
 			b.Quiet(t)
@@ -153,10 +154,9 @@ func TestHTTPBootImportsAgainOnlyIfTheImageChanged(t *testing.T) {
 	t.Parallel()
 	b := startHTTPBootVM(t, nil)
 	var version atomic.Int64
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000+version.Load(), 0), strings.NewReader(liveImage))
+	s := harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000+version.Load(), 0), bytes.NewReader(liveImage))
 	}))
-	t.Cleanup(s.Close)
 	arm := func() string {
 		b.setBoot(t, httpBoot("Once", s.URL+"/a.iso"))
 		b.waitCd(t, httpBootID, "Enabled")
@@ -218,10 +218,9 @@ func TestImpossibleHTTPBootChangesNothing(t *testing.T) {
 // serveBytes returns the URL of an image whose name says nothing about it.
 func serveBytes(t *testing.T, image []byte) string {
 	t.Helper()
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s := harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "a.iso", time.Time{}, bytes.NewReader(image))
 	}))
-	t.Cleanup(s.Close)
 	return s.URL + "/images/42"
 }
 
@@ -240,7 +239,7 @@ func TestFailedHTTPBootImportKeepsTheVMOff(t *testing.T) {
 	before := b.images.notFound.Load()
 	on := b.Reset(t, Admin, httpBootID, "On")
 	require.Contains(t, []int{http.StatusAccepted, http.StatusConflict}, on.Status, "the import can fail before the response: %s", on.Text)
-	eventually(t, "the import is retried", func() bool { return b.images.notFound.Load() > before })
+	harness.Eventually(t, func() bool { return b.images.notFound.Load() > before }, "the import is retried")
 	b.waitCd(t, httpBootID, "Disabled")
 	require.Equal(t, "Off", b.Power(t, Admin, httpBootID))
 	b.setBoot(t, bootSettings{"HttpBootUri": b.images.URL + "/a.iso"})

@@ -13,6 +13,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // patchSystem requires that the PATCH is accepted, and returns the updated system.
@@ -45,17 +47,17 @@ func TestAssetTagReadsBackAtOnceAndReachesTheNextGuest(t *testing.T) {
 	b, _ := serveTestVM(t, sim.Options{}, vmSpec{})
 	b.reset(t, "On")
 	b.WaitPower(t, Admin, b.id(), "On")
-	first := vmiUID(t, b.virt, b.namespace, b.name)
+	first := simcluster.VMIUID(t, b.virt, b.namespace, b.name)
 	for _, tag := range []string{"Rack 7, Süd", "007"} {
 		require.Equal(t, tag, b.patchSystem(t, map[string]any{"AssetTag": tag})["AssetTag"])
 		require.Equal(t, tag, b.Get(t, Admin, "/redfish/v1/Chassis/"+b.id())["AssetTag"])
 	}
-	require.Equal(t, first, vmiUID(t, b.virt, b.namespace, b.name), "the guest keeps running")
+	require.Equal(t, first, simcluster.VMIUID(t, b.virt, b.namespace, b.name), "the guest keeps running")
 	b.reset(t, "ForceRestart")
-	eventually(t, "the next guest has the tag", func() bool {
+	harness.Eventually(t, func() bool {
 		vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(t.Context(), b.name, metav1.GetOptions{})
 		return err == nil && vmi.Spec.Domain.Chassis != nil && vmi.Spec.Domain.Chassis.Asset == "007"
-	})
+	}, "the next guest has the tag")
 	for range 2 {
 		require.Nil(t, b.patchSystem(t, map[string]any{"AssetTag": ""})["AssetTag"])
 	}
@@ -84,10 +86,10 @@ func TestVMReportsItsOwnManufacturerAndModel(t *testing.T) {
 		_, err = b.virt.KubevirtV1().VirtualMachines(b.namespace).Patch(t.Context(), b.name, types.MergePatchType, patch, metav1.PatchOptions{})
 		require.NoError(t, err)
 		for _, collection := range []string{"Systems", "Chassis"} {
-			eventually(t, collection+" follow "+string(annotations), func() bool {
+			harness.Eventually(t, func() bool {
 				body := b.Get(t, Admin, "/redfish/v1/"+collection+"/"+b.id())
 				return body["Manufacturer"] == tc.wantManufacturer && body["Model"] == tc.wantModel
-			})
+			}, collection+" follow "+string(annotations))
 		}
 		status := fmt.Sprint(b.system(t)["Status"])
 		require.Contains(t, status, "Health:OK")

@@ -14,7 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // fakeToken returns a string shaped like a service account token.
@@ -53,7 +53,7 @@ func bearer(token string) http.Header { return http.Header{"Authorization": {"Be
 
 // tokenHeaders returns the token in each supported scheme.
 func tokenHeaders(account string) map[string]http.Header {
-	return map[string]http.Header{"Bearer": bearer(fakeToken(account)), "Basic": basicAuth("whoever", fakeToken(account))}
+	return map[string]http.Header{"Bearer": bearer(fakeToken(account)), "Basic": harness.Basic("whoever", fakeToken(account))}
 }
 
 func (env *tenantEnv) members(header http.Header, collection string) []string {
@@ -131,9 +131,9 @@ func TestInvalidTokensAreRejected(t *testing.T) {
 		"unknown":                       bearer(fakeToken("nobody")),
 		"empty":                         bearer(""),
 		"huge":                          bearer(strings.Repeat("x", 9<<10)),
-		"huge by Basic":                 basicAuth("x", fakeToken(strings.Repeat("x", 9<<10))),
+		"huge by Basic":                 harness.Basic("x", fakeToken(strings.Repeat("x", 9<<10))),
 		"twice":                         {"Authorization": {"Bearer " + fakeToken("robot"), "Bearer " + fakeToken("robot")}},
-		"unknown by Basic":              basicAuth("admin", fakeToken("nobody")),
+		"unknown by Basic":              harness.Basic("admin", fakeToken("nobody")),
 		"as a session token":            {"X-Auth-Token": {fakeToken("robot")}},
 		"with an invalid session token": {"X-Auth-Token": {""}, "Authorization": {"Bearer " + fakeToken("robot")}},
 	} {
@@ -269,7 +269,7 @@ func TestReviewsAreCachedAndCoalesced(t *testing.T) {
 	var group sync.WaitGroup
 	for range 64 {
 		group.Go(func() {
-			if a, err := env.exchange(t.Context(), header, "GET /redfish/v1/Systems/cp1.node-0", nil); err != nil || a.Status != http.StatusOK {
+			if a, err := env.with(header).Send(t.Context(), "GET /redfish/v1/Systems/cp1.node-0", nil); err != nil || a.Status != http.StatusOK {
 				t.Error(a.Status, err)
 			}
 		})
@@ -312,9 +312,9 @@ func TestIdentitiesSeeNewVMsAtOnce(t *testing.T) {
 	vm.Name, vm.UID, vm.ResourceVersion = "late", "", ""
 	_, err = vms.Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return env.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.late", nil).Status == http.StatusOK
-	}, waitTimeout, 5*time.Millisecond)
+	})
 	require.Equal(t, http.StatusOK, env.Send(t, header, late, nil).Status)
 }
 

@@ -15,6 +15,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 const (
@@ -32,7 +34,7 @@ func newImageQueryEnv(t *testing.T) *tenantEnv {
 		c.Users = append(c.Users, User(t, Operator, auth.Operator, "cp1"), User(t, readOnlyUser, auth.ReadOnly, "cp1"))
 	})
 	kube := kubernetes.NewForConfigOrDie(cluster.RESTConfig())
-	env := &tenantEnv{Product: p, t: t, kube: kube, virt: virtClient(t, cluster), serverSecrets: kube.CoreV1().Secrets(ReplicaNamespace)}
+	env := &tenantEnv{Product: p, t: t, kube: kube, virt: simcluster.Virt(t, cluster), serverSecrets: kube.CoreV1().Secrets(ReplicaNamespace)}
 	env.storeHashes(map[string][2]string{"node-1": {"bmc", Password}})
 	return env
 }
@@ -40,11 +42,7 @@ func newImageQueryEnv(t *testing.T) *tenantEnv {
 // recordStream returns a function that reads the user's event stream up to a line that contains last.
 func recordStream(t *testing.T, p *Product, header http.Header) (readUntil func(last string) string) {
 	t.Helper()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, p.URL+eventServiceURI+"/SSE", nil)
-	require.NoError(t, err)
-	r.Header = header.Clone()
-	r.Header.Set("Accept", "text/event-stream")
-	response, err := (&http.Client{Transport: p.Client().Transport, Timeout: waitTimeout}).Do(r)
+	response, err := harness.Client{URL: p.URL, Header: header}.With(acceptEvents).Open(t.Context(), "GET "+eventServiceURI+"/SSE", nil)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = response.Body.Close() })
 	return func(last string) string {
@@ -70,16 +68,16 @@ func (env *tenantEnv) useSignedImages(server string) {
 	insert := env.Do(t, Admin, http.MethodPost, system+"/VirtualMedia/USBStick/Actions/VirtualMedia.InsertMedia",
 		map[string]any{"Image": server + "/vanishing.iso" + imageQuery})
 	require.Equal(t, http.StatusAccepted, insert.Status, insert.Text)
-	eventually(t, "the import fails", func() bool { return env.Get(t, Admin, system+"/VirtualMedia/USBStick")["Inserted"] == false })
+	harness.Eventually(t, func() bool { return env.Get(t, Admin, system+"/VirtualMedia/USBStick")["Inserted"] == false }, "the import fails")
 
 	_, err := env.kube.CoreV1().Events("cp1").Create(t.Context(), &corev1.Event{
 		ObjectMeta: metav1.ObjectMeta{Name: "quote"}, InvolvedObject: corev1.ObjectReference{Kind: "VirtualMachine", Namespace: "cp1", Name: "node-1"},
 		Reason: "Quoted", Message: "failed to fetch " + server + "/a.iso" + imageQuery,
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, "the log has the Event", func() bool {
+	harness.Eventually(t, func() bool {
 		return strings.Contains(fmt.Sprint(env.Get(t, Admin, system+"/LogServices/Events/Entries")), "Quoted")
-	})
+	}, "the log has the Event")
 }
 
 // readEverything returns all that the client can read. The administrator reads each resource first, to fill the cache.
@@ -136,7 +134,7 @@ func TestOnlyUsersWhoCanInsertMediaSeeTheQuery(t *testing.T) {
 	}
 
 	env.waitStatus(http.StatusOK, "bmc", Password, "Systems/cp1.node-1")
-	for name, header := range map[string]http.Header{"Operator": BasicHeader(Operator), "token": bearer(fakeToken("writer")), "per-VM": basicAuth("bmc", Password)} {
+	for name, header := range map[string]http.Header{"Operator": BasicHeader(Operator), "token": bearer(fakeToken("writer")), "per-VM": harness.Basic("bmc", Password)} {
 		require.Equal(t, image+imageQuery, env.Send(t, header, cd, nil).Body["Image"], name)
 		require.Contains(t, env.Send(t, header, "GET /redfish/v1/Systems/cp1.node-1", nil).Text, `"HttpBootUri":"`+image+imageQuery, name)
 		require.EqualValues(t, 1, env.countWithImage(header, image+imageQuery), name)

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,7 +13,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -36,7 +36,7 @@ func memberIDs(t testing.TB, p *Product, user auth.UserName, path string) []stri
 func TestUUIDAndSerialAreStableAndMatchTheGuest(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	seen := map[string]string{}
 	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
@@ -114,7 +114,7 @@ func TestExposedVMsAreListedAndReadable(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.SettleOdd(t)
-	client := virtClient(t, cluster).KubevirtV1().VirtualMachines("cp2")
+	client := simcluster.Virt(t, cluster).KubevirtV1().VirtualMachines("cp2")
 	listed := memberIDs(t, p, Admin, "/redfish/v1/Systems")
 	require.Equal(t, []string{
 		"cp1.node-0", "cp1.node-1", "cp1.node-2", "cp2.bare", "cp2.crashing", "cp2.homeless", "cp2.node-0", "cp2.once",
@@ -125,40 +125,40 @@ func TestExposedVMsAreListedAndReadable(t *testing.T) {
 	}
 	require.Equal(t, http.StatusNotFound, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.private", nil).Status)
 
-	fresh := readVM(t, virtClient(t, cluster), "cp2", "bare").DeepCopy()
+	fresh := readVM(t, simcluster.Virt(t, cluster), "cp2", "bare").DeepCopy()
 	fresh.ObjectMeta = metav1.ObjectMeta{Name: "fresh", Labels: fresh.Labels}
 	fresh.Status = virtv1.VirtualMachineStatus{}
 	_, err := client.Create(t.Context(), fresh, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.fresh", nil).Status == http.StatusOK
-	}, waitTimeout, 5*time.Millisecond)
+	})
 	require.Contains(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), "cp2.fresh")
 
 	require.NoError(t, client.Delete(t.Context(), "stubborn", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		resp := p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
 		return resp.Status == http.StatusNotFound ||
 			resp.Body["Status"].(map[string]any)["State"] == "Disabled" && powerOf(resp.Body) == ShuttingDown
-	}, waitTimeout, 5*time.Millisecond)
+	})
 	require.Equal(t, http.StatusConflict, p.Reset(t, Admin, "cp2.stubborn", "On").Status)
 
 	_, err = client.Patch(t.Context(), "typed-off", types.MergePatchType, []byte(`{"metadata":{"labels":{"exposed":null}}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
-	}, waitTimeout, 5*time.Millisecond)
+	})
 }
 
 func TestSizesComeFromInstanceTypes(t *testing.T) {
 	t.Parallel()
 	p, _ := Odd(t)
 	for _, id := range []string{"cp2.typed-off", "cp2.typed-on"} {
-		poll.Until(t, func() bool {
+		harness.Eventually(t, func() bool {
 			system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 			return system["MemorySummary"].(map[string]any)["TotalSystemMemoryGiB"] == 32.0 &&
 				system["ProcessorSummary"].(map[string]any)["LogicalProcessorCount"] == 8.0
-		}, waitTimeout, 10*time.Millisecond, id)
+		}, id)
 	}
 	off := p.Get(t, Admin, "/redfish/v1/Systems/cp2.typed-off")
 	require.Equal(t, "UEFI", off["Boot"].(map[string]any)["BootSourceOverrideMode"], "the preference asks for it")
@@ -227,9 +227,7 @@ func TestParallelResetsOfDifferentVMsAreIndependent(t *testing.T) {
 func TestFiveHundredVMsAreServedFromMemory(t *testing.T) {
 	tier.Full(t, "500 VMs")
 	t.Parallel()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.Generate(500)})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.Generate(500)})
 	var chassis []auth.Chassis
 	for _, ns := range []string{"fleet-0", "fleet-1", "fleet-2", "fleet-3"} {
 		chassis = append(chassis, auth.Chassis{Name: auth.ChassisName(ns), Namespace: ns})

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // Lab is a real Kubernetes and KubeVirt control plane with fake nodes and guests; see test/lab.
@@ -53,7 +54,7 @@ func openLab(ctx context.Context) (*Lab, error) {
 	if l.dynamic, err = dynamic.NewForConfig(cluster.Config); err != nil {
 		return nil, fmt.Errorf("client: %w", err)
 	}
-	for _, text := range []string{readManifest("machines"), documentedRole, sharedPolicies()} {
+	for _, text := range []string{simcluster.Manifest("machines"), documentedRole, sharedPolicies()} {
 		if err := l.apply(ctx, text); err != nil {
 			return nil, err
 		}

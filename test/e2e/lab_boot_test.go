@@ -9,6 +9,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // serveTestVM creates a VM with an installer CD and starts a server for it.
@@ -29,10 +30,10 @@ func (s *Space) createTestVM(t *testing.T, name string, m vmSpec) *testVM {
 		m.mutate = withInstaller
 	}
 	s.createVM(t, name, m)
-	eventually(t, "KubeVirt assigns a UUID", func() bool {
+	harness.Eventually(t, func() bool {
 		f := s.vm(name).Spec.Template.Spec.Domain.Firmware
 		return f != nil && f.UUID != ""
-	})
+	}, "KubeVirt assigns a UUID")
 	b := &testVM{namespace: s.Name, name: name, virt: s.virt, kube: s.kube}
 	b.original = *b.vm(t).Spec.Template
 	return b
@@ -65,7 +66,7 @@ func TestLabOverrideWaitsForTheNextStart(t *testing.T) {
 	b.waitRestartRequired(t, false) // the product has seen it
 	require.Equal(t, uid, s.vmiUID("node"))
 	b.reset(t, "ForceRestart")
-	eventually(t, "it boots from the CD: "+b.bootHistory(t), func() bool { return len(b.bootHistory(t)) > len("new:none") })
+	harness.Eventually(t, func() bool { return len(b.bootHistory(t)) > len("new:none") }, "it boots from the CD: "+b.bootHistory(t))
 	require.Equal(t, "new:none new:iso", b.bootHistory(t))
 	b.waitTemplateRestored(t)
 }

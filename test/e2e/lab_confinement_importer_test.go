@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // importerPod has all that the server of release 52769e8 sets. Add to it, but remove nothing: old replicas run under the new
@@ -72,12 +74,11 @@ func (c *confinement) requireImporterAdmittedWithDefaults(t *testing.T, served *
 	t.Helper()
 	require.NoError(t, served.apply(t.Context(), strings.ReplaceAll(podDefaults, "NAMESPACE", served.Name)))
 	defer kubectl(t, "delete", "priorityclass", served.Name)
-	file := t.TempDir() + "/pod.yaml"
-	writeFile(t, file, importerPod)
-	eventually(t, "pods get the defaults", func() bool {
+	file := harness.File(t, importerPod)
+	harness.Eventually(t, func() bool {
 		added := kubectl(t, "create", "-n", served.Name, "-f", file, "--dry-run=server", "-o",
 			"jsonpath={.spec.imagePullSecrets[*].name} {.spec.containers[0].resources.limits.ephemeral-storage} {.spec.priorityClassName}")
 		return added == "default-dockercfg 1Gi "+served.Name
-	})
+	}, "pods get the defaults")
 	require.NoError(t, c.send(t, c.server, createRequest(importerPod)))
 }

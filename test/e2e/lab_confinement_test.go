@@ -14,6 +14,8 @@ import (
 	"k8s.io/client-go/rest"
 	virtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The chart has its defaults, and a release name and a namespace of its own.
@@ -30,7 +32,7 @@ func TestLabHelmConfinesTheServer(t *testing.T) {
 	for name, r := range deniedServerRequests {
 		require.NoError(t, c.send(t, lab.dynamic, r.apiRequest), "%s: the request is invalid", name)
 		// The policies take effect one by one.
-		eventually(t, name+" is denied", func() bool { return c.send(t, c.server, r.apiRequest) != nil })
+		harness.Eventually(t, func() bool { return c.send(t, c.server, r.apiRequest) != nil }, name+" is denied")
 		require.ErrorContains(t, c.send(t, c.server, r.apiRequest), r.denial, name)
 	}
 	served.createTestVM(t, "large", vmSpec{mutate: withGPUAndManyDisks})
@@ -77,13 +79,13 @@ func newConfinement(t *testing.T, home string, served, other *Space) *confinemen
 	require.NoError(t, err)
 	for _, s := range []*Space{served, other} {
 		s.createTestVM(t, "node-0", vmSpec{})
-		eventually(t, "pods can be created", func() bool {
+		harness.Eventually(t, func() bool {
 			_, err := s.kube.CoreV1().ServiceAccounts(s.Name).Get(t.Context(), "default", metav1.GetOptions{})
 			return err == nil
-		})
+		}, "pods can be created")
 		require.NoError(t, s.apply(t.Context(), strings.ReplaceAll(tenantObjects, "metadata: {", "metadata: {namespace: "+s.Name+", ")))
 	}
-	eventually(t, "the server is bound", func() bool { return allowed(t, config.Impersonate.UserName, watchVMsAccess(served.Name)) })
+	harness.Eventually(t, func() bool { return allowed(t, config.Impersonate.UserName, watchVMsAccess(served.Name)) }, "the server is bound")
 	return &confinement{server, map[place]string{servedNamespace: served.Name, otherNamespace: other.Name, ownNamespace: home}}
 }
 

@@ -3,7 +3,6 @@ package e2e
 import (
 	"io"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -14,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/tools/clientcmd"
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -78,11 +76,11 @@ func TestLabRunningGuestIsNotOffBehindAnAPIServerWithoutEtcd(t *testing.T) {
 	s := NewSpace(t, ShippedRole)
 	current := s.Serve(t)
 	run := func(command string) string {
-		out, err := harness.LabCommand(command, "--state", filepath.Dir(LabKubeconfig(t)))
+		out, err := harness.LabCommand(command, "--state", s.cluster.State())
 		require.NoError(t, err)
 		return out
 	}
-	second, err := clientcmd.BuildConfigFromFlags("", run("apiserver"))
+	second, err := harness.ReadKubeconfig(run("apiserver"))
 	require.NoError(t, err)
 	s.Account.Host = second.Host
 	cutOff := s.Serve(t)
@@ -107,7 +105,7 @@ func (s *Space) holdSnapshot(t *testing.T, name string) {
 		"spec":     map[string]any{"source": map[string]any{"apiGroup": "kubevirt.io", "kind": "VirtualMachine", "name": name}},
 	}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, "the snapshot is in progress", func() bool { return s.vm(name).Status.SnapshotInProgress != nil })
+	harness.Eventually(t, func() bool { return s.vm(name).Status.SnapshotInProgress != nil }, "the snapshot is in progress")
 }
 
 // The snapshot begins after the reset has read the VM, so virt-api gets the stop and fails halfway through it.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // installCommand matches the helm install of a page, with its continuation lines.
@@ -39,7 +40,7 @@ func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 func installationProblems(t *testing.T) preflight.Report {
 	t.Helper()
 	var output struct{ Results preflight.Report }
-	doctor := Run(t, nil, "doctor", "--kubeconfig", lab.cluster.Kubeconfig, "-o", "json")
+	doctor := harness.Product(t).Start(t, nil, "doctor", "--kubeconfig", lab.cluster.Kubeconfig, "-o", "json")
 	require.Zero(t, doctor.Exit(t), doctor.Out.String())
 	require.NoError(t, json.Unmarshal([]byte(doctor.Out.String()), &output))
 	require.NotEmpty(t, output.Results)

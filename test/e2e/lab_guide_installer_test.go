@@ -3,10 +3,7 @@ package e2e
 import (
 	"crypto/tls"
 	"crypto/x509"
-	"io"
-	"log"
 	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,7 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetnode"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // standIn does what another program's command would do to the members and to the reader's files.
@@ -57,16 +54,16 @@ func (r *reader) standIn(t *testing.T, command string) {
 
 func (r *reader) read(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(r.dir, name))
+	text, err := os.ReadFile(filepath.Join(r.Dir, name))
 	require.NoError(t, err)
 	return string(text)
 }
 
 func (r *reader) write(t *testing.T, name, text string) {
 	t.Helper()
-	path := filepath.Join(r.dir, name)
+	path := filepath.Join(r.Dir, name)
 	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
-	writeFile(t, path, text)
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 }
 
 // saveSnippets saves each document in the installation directory, under the name in its first comment.
@@ -141,16 +138,8 @@ func (r *reader) installConfigHosts(t *testing.T) (hosts []bmcAccess, ca string)
 	return hosts, config.Platform.Baremetal.BMCVerifyCA
 }
 
-// newInstallerServer serves an installer that writes the disk and then waits. It is not started yet.
-func newInstallerServer(t *testing.T) *httptest.Server {
-	t.Helper()
-	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = io.WriteString(w, "GUEST-CONTENT installer after=1s then=stay\n")
-	}))
-	server.Config.ErrorLog = log.New(io.Discard, "", 0)
-	t.Cleanup(server.Close)
-	return server
-}
+// installerImage writes the disk and then waits.
+var installerImage = plainDownload(harness.GuestImage("installer after=1s then=stay"))
 
 // createAgentImage also registers the hosts as the new cluster's Ironic will, which gets only the manifests.
 func (r *reader) createAgentImage(t *testing.T) {
@@ -164,7 +153,7 @@ func (r *reader) createAgentImage(t *testing.T) {
 		require.NotEmpty(t, host.ca)
 		r.register(t, host)
 	}
-	images := newInstallerServer(t)
+	images := harness.NewServer(t, installerImage)
 	require.NoError(t, images.Listener.Close())
 	images.Listener = listen(t, "127.0.0.1:80")
 	images.Start()
@@ -173,8 +162,7 @@ func (r *reader) createAgentImage(t *testing.T) {
 // bootWithIronic starts the hosts from an ISO on a self-signed server.
 func (r *reader) bootWithIronic(t *testing.T, hosts []bmcAccess) (vms []*testVM) {
 	t.Helper()
-	ironic := newInstallerServer(t)
-	ironic.StartTLS()
+	ironic := serveSelfSigned(t, installerImage)
 	for _, host := range hosts {
 		vm := r.register(t, host)
 		response := vm.insert(t, vm.id(), ironic.URL+"/redfish/boot.iso")
@@ -238,8 +226,8 @@ func (r *reader) startTarget(t *testing.T, kubeconfig string) {
 	t.Helper()
 	for _, name := range guideMembers {
 		member := r.asAdmin(t, name)
-		eventually(t, name+" boots from its disk", func() bool { return strings.HasSuffix(member.bootHistory(t), ":root") })
-		targetnode.Join(t, lab.kube, name, member.system(t)["UUID"].(string))
+		harness.Eventually(t, func() bool { return strings.HasSuffix(member.bootHistory(t), ":root") }, name+" boots from its disk")
+		lab.cluster.JoinTargetNode(t, name, member.system(t)["UUID"].(string))
 	}
 	r.write(t, kubeconfig, kubectl(t, "config", "view", "--flatten"))
 }

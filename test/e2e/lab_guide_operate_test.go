@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
@@ -152,11 +152,11 @@ func newOperatorDesk(t *testing.T) *operatorDesk {
 	kubectl(t, "apply", "-f", "testdata/guide-operate.yaml")
 
 	// The reader's helm adds a flag that only install and upgrade accept.
-	plainHelm, err := helm.Path()
+	plainHelm, err := harness.Helm()
 	require.NoError(t, err)
 	r.run(t, fmt.Sprintf(`ln -sf %q "${PATH%%%%:*}/helm"`, plainHelm))
 	r.write(t, "values.yaml", "{}")
-	return &operatorDesk{reader: r, shell: tutorial.Shell{Dir: r.dir, Env: r.env, Variables: filepath.Join(t.TempDir(), "variables")}}
+	return &operatorDesk{reader: r, shell: tutorial.Shell{Dir: r.Dir, Env: r.Env, Variables: filepath.Join(t.TempDir(), "variables")}}
 }
 
 // follow runs a page under docs. Each command that reads values.yaml first gets the page's next block of values, and
@@ -217,7 +217,7 @@ func (o *operatorDesk) start(t *testing.T) {
 	o.router = relay(t, "127.0.0.1:443", o.server.behind(t, "kubevirt-redfish"))
 	if strings.Contains(deployments, "kubevirt-redfish-controller") {
 		o.controller = newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
-		routeGuard(t, `{"service": null, "url": "https://`+o.controller.behind(t, guardName)+`"}`)
+		lab.cluster.RouteWebhooks(t, o.controller.behind(t, guardName))
 		o.controller.run(t)
 	}
 }
@@ -232,7 +232,7 @@ func (o *operatorDesk) stop(t *testing.T) {
 	if o.controller != nil {
 		o.controller.Kill()
 		kubectl(t, "delete", "leases", "--all", "-n", markers.Product) // saves waiting for their expiry
-		routeGuard(t, `{"url": null, "service": {"namespace": "`+markers.Product+`", "name": "`+guardName+`"}}`)
+		restoreGuardService(t, markers.Product)
 	}
 	o.server, o.controller, o.router = nil, nil, nil
 }

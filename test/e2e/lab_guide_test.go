@@ -6,7 +6,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -16,7 +15,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
@@ -80,7 +78,7 @@ func prepareForGuides(t *testing.T) {
 	}
 	yieldShippedRole(t)
 	kubectl(t, "apply", "-f", "testdata/guide-crds.yaml")
-	kubectl(t, "wait", "--for=condition=Established", "--timeout", waitTimeout.String(), "-f", "testdata/guide-crds.yaml")
+	kubectl(t, "wait", "--for=condition=Established", "--timeout", harness.Timeout.String(), "-f", "testdata/guide-crds.yaml")
 }
 
 func readGuide(t *testing.T, page string) string {
@@ -99,24 +97,19 @@ func codeBlocks(text, language string) (blocks []string) {
 }
 
 // reader follows a guide in a directory that has the checkout's manifests.
-type reader struct {
-	dir string
-	env []string
-}
+type reader struct{ harness.Shell }
 
 func newReader(t *testing.T) *reader {
 	t.Helper()
-	programs, err := LabPrograms()
-	require.NoError(t, err)
 	bin := t.TempDir()
-	r := &reader{dir: t.TempDir()}
-	r.env = []string{"PATH=" + bin + ":" + programs + ":" + os.Getenv("PATH"), "HOME=" + t.TempDir(), "KUBECONFIG=" + lab.cluster.Kubeconfig}
+	path := bin + ":" + filepath.Dir(harness.Kubectl(t)) + ":" + os.Getenv("PATH")
+	r := &reader{harness.Isolated(t, "PATH="+path, "KUBECONFIG="+lab.cluster.Kubeconfig).In(t.TempDir())}
 	manifests, err := filepath.Abs("../../manifests")
 	require.NoError(t, err)
-	require.NoError(t, os.Symlink(manifests, filepath.Join(r.dir, "manifests")))
+	require.NoError(t, os.Symlink(manifests, filepath.Join(r.Dir, "manifests")))
 
 	product := string(harness.Product(t))
-	helmPath, err := helm.Path()
+	helmPath, err := harness.Helm()
 	require.NoError(t, err)
 	for name, command := range map[string]string{
 		"kubevirt-redfish": fmt.Sprintf(`%q "$@"`, product),
@@ -187,11 +180,10 @@ func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
 // run requires a shell command to succeed, and returns its standard error.
 func (r *reader) run(t *testing.T, line string) string {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 5*waitTimeout) // members need a minute to stabilize
+	ctx, cancel := context.WithTimeout(t.Context(), 5*harness.Timeout) // members need a minute to stabilize
 	defer cancel()
 	var stdout, stderr strings.Builder
-	command := exec.CommandContext(ctx, "bash", "-euo", "pipefail", "-c", line)
-	command.Dir, command.Env = r.dir, r.env
+	command := r.Command(ctx, "bash", "-euo", "pipefail", "-c", line)
 	command.Stdout, command.Stderr = &stdout, &stderr
 	err := command.Run()
 	require.NoError(t, err, "%s%s%s", line, &stdout, &stderr)
@@ -204,7 +196,7 @@ func startPods(t *testing.T) (server *localPod) {
 	server = newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
 	if kubectl(t, "get", "deployment/kubevirt-redfish-controller", "-n", markers.Product, "--ignore-not-found") != "" {
 		controller := newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
-		routeGuard(t, `{"service": null, "url": "https://`+controller.behind(t, guardName)+`"}`)
+		lab.cluster.RouteWebhooks(t, controller.behind(t, guardName))
 		controller.run(t)
 	}
 	return server
@@ -244,7 +236,7 @@ func forward(ctx context.Context, client net.Conn, address string) {
 // requireInstalled requires healthy members that ran the installer once, a connected target cluster, and empty drives.
 func (r *reader) requireInstalled(t *testing.T) {
 	t.Helper()
-	kubectl(t, "wait", "vcp/prod", "-n", guideNamespace, "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
+	kubectl(t, "wait", "vcp/prod", "-n", guideNamespace, "--timeout", harness.Timeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
 	require.Equal(t, "prod-target", kubectl(t, "get", "vcp/prod", "-n", guideNamespace, "-o", "jsonpath={.spec.health.target.secretName}"))
 	for _, name := range guideMembers {
 		member := r.asAdmin(t, name)
@@ -259,7 +251,7 @@ func (r *reader) finishReinstallation(t *testing.T) {
 	for _, name := range guideMembers {
 		member := r.asAdmin(t, name)
 		member.finishInstall(t, "reboot")
-		eventually(t, name+" boots from its disk again", func() bool { return strings.HasSuffix(member.bootHistory(t), "-cd new:root") })
+		harness.Eventually(t, func() bool { return strings.HasSuffix(member.bootHistory(t), "-cd new:root") }, name+" boots from its disk again")
 	}
 	r.run(t, waitForInstallation)
 	r.run(t, "kubevirt-redfish eject prod -n cp1")
@@ -268,7 +260,7 @@ func (r *reader) finishReinstallation(t *testing.T) {
 // createWorker applies the VM that the guides link to, with the credentials that they ask for.
 func (r *reader) createWorker(t *testing.T) {
 	t.Helper()
-	writeFile(t, filepath.Join(r.dir, "worker.yaml"), codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
+	r.write(t, "worker.yaml", codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
 	r.run(t, "kubectl apply -f worker.yaml")
 	_, credentials, _ := splitAtSection(t, "../guides/users.md", "Give a VM its own password")
 	r.run(t, codeBlocks(credentials, "sh")[0])

@@ -4,7 +4,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -16,7 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/helm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -68,7 +67,7 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 
 	t.Log("upgrade")
 	r.stopPods(t)
-	routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
+	restoreGuardService(t, releaseNamespace)
 	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values")
 	runHelm(t, releaseNamespace, "rollback", releaseName, "1") // to a revision from before the password existed
 	runHelm(t, releaseNamespace, "upgrade", releaseName, chartDir, "--reuse-values", "--set", "image.tag=next")
@@ -111,7 +110,7 @@ func newRelease(t *testing.T) *release {
 	t.Cleanup(func() {
 		runHelm(t, releaseNamespace, "uninstall", releaseName, "--ignore-not-found")
 		kubectl(t, "delete", "namespace", releaseNamespace, "--ignore-not-found", "--wait=false")
-		kubectl(t, "delete", "-f", chartDir+"/files/crd", "--ignore-not-found", "--timeout", waitTimeout.String())
+		kubectl(t, "delete", "-f", chartDir+"/files/crd", "--ignore-not-found", "--timeout", harness.Timeout.String())
 		kubectl(t, "delete", "priorityclass", markers.MemberPriorityClass, "--ignore-not-found")
 		kubectl(t, "delete", "vm", "--all", "-n", r.site.Name)
 	})
@@ -120,9 +119,7 @@ func newRelease(t *testing.T) *release {
 
 func runHelm(t *testing.T, namespace string, args ...string) string {
 	t.Helper()
-	path, err := helm.Path()
-	require.NoError(t, err)
-	return runProgram(t, path, append(args, "--kubeconfig", lab.cluster.Kubeconfig, "--namespace", namespace)...)
+	return lab.cluster.Helm(t, append(args, "--namespace", namespace)...)
 }
 
 func (r *release) install(t *testing.T) {
@@ -139,20 +136,21 @@ func (r *release) runPods(t *testing.T) {
 }
 
 // runPodsOf runs the pods with another program than this source tree's, unless that is "".
-func (r *release) runPodsOf(t *testing.T, program string) {
+func (r *release) runPodsOf(t *testing.T, program harness.Program) {
 	t.Helper()
 	r.server = newLocalPod(t, releaseNamespace, "kubevirt-redfish")
 	r.controller = newLocalPod(t, releaseNamespace, "kubevirt-redfish-controller")
 	r.server.program, r.controller.program = program, program
 	r.server.run(t)
-	routeGuard(t, `{"service": null, "url": "https://`+r.controller.behind(t, guardName)+`"}`)
+	lab.cluster.RouteWebhooks(t, r.controller.behind(t, guardName))
 	r.controller.run(t)
 }
 
-// routeGuard patches the webhook's clientConfig. While a controller runs, it must not name a Service: the controller
-// probes the guard, and the API server would dial a cluster IP on the host's network.
-func routeGuard(t *testing.T, clientConfig string) {
+// restoreGuardService leaves the webhook as Helm wrote it. No controller may be running: it probes the guard, and the API
+// server would dial a cluster IP on the host's network.
+func restoreGuardService(t *testing.T, namespace string) {
 	t.Helper()
+	clientConfig := `{"url": null, "service": {"namespace": "` + namespace + `", "name": "` + guardName + `"}}`
 	patch := `{"webhooks": [{"name": "guard.kubevirt-redfish.io", "clientConfig": ` + clientConfig + `}]}`
 	_, err := lab.kube.AdmissionregistrationV1().ValidatingWebhookConfigurations().Patch(t.Context(), guardName, types.StrategicMergePatchType, []byte(patch), metav1.PatchOptions{})
 	require.NoError(t, err)
@@ -238,15 +236,14 @@ func (r *release) createPlaneAsNamespaceAdmin(t *testing.T) {
 	}
 	for user, role := range map[string]string{namespaceAdmin: "admin", namespaceViewer: "view"} {
 		kubectl(t, "create", "rolebinding", user, "-n", r.site.Name, "--clusterrole", role, "--user", user)
-		eventually(t, user+" may list control planes", func() bool { return allowed(t, user, access("list", "virtualizedcontrolplanes")) })
+		harness.Eventually(t, func() bool { return allowed(t, user, access("list", "virtualizedcontrolplanes")) }, user+" may list control planes")
 	}
 	require.False(t, allowed(t, namespaceViewer, access("create", "virtualizedcontrolplanes")))
 	require.False(t, allowed(t, namespaceAdmin, access("patch", "virtualizedcontrolplanes/status")))
 	// Asking in the namespace tests the role itself, which might also be bound cluster-wide.
 	require.False(t, allowed(t, namespaceAdmin, access("create", "hostmaintenances")))
 
-	manifest := filepath.Join(t.TempDir(), "plane.yaml")
-	writeFile(t, manifest, installedPlane)
+	manifest := harness.File(t, installedPlane)
 	r.asNamespaceAdmin(t, "create", "-f", manifest)
 	t.Cleanup(func() { // the controller has stopped by then
 		kubectl(t, "patch", "vcp/cp", "-n", r.site.Name, "--type=merge", "-p", "metadata: {finalizers: null}")
@@ -267,8 +264,8 @@ func (r *release) planeField(t *testing.T, path string) string {
 func (r *release) requirePlaneManaged(t *testing.T, stabilization string) {
 	t.Helper()
 	generation := r.asNamespaceAdmin(t, "patch", "vcp/cp", "--type=merge", "-p", "spec: {health: {stabilization: "+stabilization+"}}", "-o", "jsonpath={.metadata.generation}")
-	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.observedGeneration}="+generation)
-	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", waitTimeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
+	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", harness.Timeout.String(), "--for", "jsonpath={.status.observedGeneration}="+generation)
+	r.asNamespaceAdmin(t, "wait", "vcp/cp", "--timeout", harness.Timeout.String(), "--for", "jsonpath={.status.healthyMembers}=3")
 	system := "/redfish/v1/Systems/" + r.site.Name + ".cp-0"
 	require.Contains(t, r.planeField(t, ".status.members[0]"), "https://"+releaseHost+":30443"+system)
 	login := readSecret(t, r.site.Name, "cp-0-bmc")

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -20,6 +19,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // oldCDI drops insecureSkipVerify from DataVolumes, as CDI before 1.66 does.
@@ -46,11 +47,10 @@ type importerLab struct {
 func newImporterLab(t *testing.T) *importerLab {
 	t.Helper()
 	s := NewSpace(t, ShippedRole)
-	binding := strings.Replace(s.withNamespace(readManifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
+	binding := strings.Replace(s.withNamespace(simcluster.Manifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
 	require.NoError(t, s.apply(t.Context(), sharedNames.Replace(binding)))
 	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
-	source := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, 1024)) }))
-	t.Cleanup(source.Close)
+	source := serveSelfSigned(t, plainDownload(make([]byte, 1024)))
 	account := rest.CopyConfig(s.Account)
 	account.Wrap(func(next http.RoundTripper) http.RoundTripper { return oldCDI{next} })
 	return &importerLab{Space: s, image: source.URL + "/a.iso", product: Start(t, Config{
@@ -73,15 +73,15 @@ func (l *importerLab) finishImport(t *testing.T, name string) *corev1.Pod {
 	t.Helper()
 	pods := l.kube.CoreV1().Pods(l.Name)
 	var list *corev1.PodList
-	eventually(t, "the importer of "+name+" runs", func() bool {
+	harness.Eventually(t, func() bool {
 		var err error
 		list, err = pods.List(t.Context(), metav1.ListOptions{LabelSelector: markers.ImportFor + "=" + string(l.vm(name).UID), FieldSelector: "status.phase=Running"})
 		require.NoError(t, err)
 		return len(list.Items) == 1
-	})
+	}, "the importer of "+name+" runs")
 	pod, err := pods.Patch(t.Context(), list.Items[0].Name, types.MergePatchType, []byte(`{"status":{"phase":"Succeeded"}}`), metav1.PatchOptions{}, "status")
 	require.NoError(t, err)
-	eventually(t, "the medium is attached", func() bool { return strings.Contains(l.vm(name).Annotations[markers.MediaCd], `"ready"`) })
+	harness.Eventually(t, func() bool { return strings.Contains(l.vm(name).Annotations[markers.MediaCd], `"ready"`) }, "the medium is attached")
 	return pod
 }
 
@@ -117,15 +117,15 @@ func TestLabGarbageCollectorDeletesAProtectedMedium(t *testing.T) {
 	}()
 	id := l.createWithImage(t, "a", vmSpec{})
 	claims, name := l.kube.CoreV1().PersistentVolumeClaims(l.Name), l.finishImport(t, "a").Name
-	eventually(t, "the PVC is protected", func() bool {
+	harness.Eventually(t, func() bool {
 		return apierrors.IsInvalid(claims.Delete(t.Context(), name, metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}}))
-	})
+	}, "the PVC is protected")
 	ejected := l.product.Do(t, Admin, http.MethodPost, cdURI(id)+"/Actions/VirtualMedia.EjectMedia", map[string]any{})
 	require.Equal(t, http.StatusNoContent, ejected.Status, ejected.Text)
-	eventually(t, "the PVC is gone", func() bool {
+	harness.Eventually(t, func() bool {
 		_, err := claims.Get(t.Context(), name, metav1.GetOptions{})
 		return apierrors.IsNotFound(err)
-	})
+	}, "the PVC is gone")
 }
 
 func TestLabImportersSpreadLikeTheirVMs(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const instancetypeName = "three-and-five"
@@ -47,9 +48,9 @@ func TestLabInstanceTypesShowWhileOff(t *testing.T) {
 		id := s.createVM(t, "node-0", vmSpec{mutate: withInstancetype})
 		s.waitStatus(t, p, id, "Off Enabled OK")
 		if s.role == ShippedRole {
-			eventually(t, "the sizes are known", func() bool { cpus, _ := systemSizes(t, p, id); return cpus != nil })
+			harness.Eventually(t, func() bool { cpus, _ := systemSizes(t, p, id); return cpus != nil }, "the sizes are known")
 		} else {
-			eventually(t, "expand-spec is denied", func() bool { return len(p.Log.Records(permissionDeniedMessage)) > 0 })
+			harness.Eventually(t, func() bool { return len(p.Log.Records(permissionDeniedMessage)) > 0 }, "expand-spec is denied")
 			cpus, memory := systemSizes(t, p, id)
 			require.Nil(t, cpus)
 			require.Nil(t, memory)
@@ -127,7 +128,7 @@ func TestLabInterfacesAreTheSameOnAndOff(t *testing.T) {
 	s.mustReset(t, p, id, "On")
 	s.waitStatus(t, p, id, "On Enabled OK")
 	require.Equal(t, []string{"second", "first", "third"}, memberIDs(t, p, Admin, list))
-	eventually(t, "KubeVirt reports the third MAC", func() bool { return macs()[2] != nil })
+	harness.Eventually(t, func() bool { return macs()[2] != nil }, "KubeVirt reports the third MAC")
 	require.Equal(t, []any{"02:00:00:AA:BB:02", "02:00:00:AA:BB:01"}, macs()[:2])
 }
 
@@ -153,8 +154,8 @@ func TestLabCollectionFollowsCreateAndDelete(t *testing.T) {
 	p := s.Serve(t)
 	require.Empty(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"))
 	id := s.createVM(t, "node-0", vmSpec{})
-	eventually(t, "it is listed", func() bool { return len(memberIDs(t, p, Admin, "/redfish/v1/Systems")) == 1 })
+	harness.Eventually(t, func() bool { return len(memberIDs(t, p, Admin, "/redfish/v1/Systems")) == 1 }, "it is listed")
 	p.Get(t, Admin, "/redfish/v1/Systems/"+id)
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
-	eventually(t, "it is no longer listed", func() bool { return len(memberIDs(t, p, Admin, "/redfish/v1/Systems")) == 0 })
+	harness.Eventually(t, func() bool { return len(memberIDs(t, p, Admin, "/redfish/v1/Systems")) == 0 }, "it is no longer listed")
 }

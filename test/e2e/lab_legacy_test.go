@@ -3,13 +3,14 @@ package e2e
 import (
 	_ "embed"
 	"net/http"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	virtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 //go:embed testdata/documented-installation.yaml
@@ -31,8 +32,7 @@ func installLegacy(t *testing.T) (*Space, *testVM, *localPod) {
 	t.Helper()
 	yieldShippedRole(t)
 	s := newEmptySpace(t)
-	manifest := filepath.Join(t.TempDir(), "legacy.yaml")
-	writeFile(t, manifest, strings.NewReplacer(
+	manifest := harness.File(t, strings.NewReplacer(
 		"name: "+string(LegacyRole), "name: "+string(ShippedRole),
 		"openshift-install", s.Name,
 		// The lab's CDI downloads only from loopback, which the server refuses by default.
@@ -66,8 +66,8 @@ func TestLabLegacyInstallationMovesToHelm(t *testing.T) {
 	b.reset(t, "On")
 	uid := s.waitRunning(t, b.name).UID
 
-	values, config := filepath.Join(t.TempDir(), "values.yaml"), readSecret(t, legacyName, "kubevirt-redfish-secret")["config.yaml"]
-	writeFile(t, values, "admin: {enabled: false}\nconfig:\n  "+strings.ReplaceAll(config, "\n", "\n  "))
+	config := readSecret(t, legacyName, "kubevirt-redfish-secret")["config.yaml"]
+	values := harness.File(t, "admin: {enabled: false}\nconfig:\n  "+strings.ReplaceAll(config, "\n", "\n  "))
 	kubectl(t, "delete", "-n", legacyName, "deployment,service,serviceaccount", legacyName)
 	kubectl(t, "delete", "-n", legacyName, "secret/kubevirt-redfish-secret", "clusterrole/kubevirt-redfish-role", "clusterrolebinding/kubevirt-redfish-binding")
 	server.Terminate(t)
@@ -83,9 +83,9 @@ func TestLabLegacyInstallationMovesToHelm(t *testing.T) {
 // waitVisible waits until a server that has just started serves the VM.
 func (b *testVM) waitVisible(t *testing.T) {
 	t.Helper()
-	eventually(t, b.id()+" is served", func() bool {
+	harness.Eventually(t, func() bool {
 		a := b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil)
 		require.NotEqual(t, http.StatusUnauthorized, a.Status, a.Text)
 		return a.Status == http.StatusOK
-	})
+	}, b.id()+" is served")
 }

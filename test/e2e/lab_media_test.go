@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // hasFeatureGate relies on the lab enabling every gate that is not explicitly disabled.
@@ -56,17 +57,17 @@ func (s *Space) mediaObjects(t *testing.T) []string {
 // waitDisc waits until the disc is attached to or detached from the VMI.
 func (s *Space) waitDisc(t *testing.T, name string, present bool) {
 	t.Helper()
-	eventually(t, "the disc of "+name, func() bool {
+	harness.Eventually(t, func() bool {
 		vmi := s.vmi(name)
 		return vmi != nil && present == slices.ContainsFunc(vmi.Status.VolumeStatus, func(v virtv1.VolumeStatus) bool {
 			return v.Name == "kubevirt-redfish-cd" && v.Phase == virtv1.VolumeReady
 		})
-	})
+	}, "the disc of "+name)
 }
 
 func (p *Product) waitSystem(t *testing.T, id string) {
 	t.Helper()
-	eventually(t, id+" is known", func() bool { return p.Do(t, Admin, http.MethodGet, cdURI(id), nil).Status == http.StatusOK })
+	harness.Eventually(t, func() bool { return p.Do(t, Admin, http.MethodGet, cdURI(id), nil).Status == http.StatusOK }, id+" is known")
 }
 
 // Inserts an image into a stopped VM, boots it once and ejects it, in both binding modes.
@@ -85,19 +86,19 @@ func TestLabBootsAnImage(t *testing.T) {
 				require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, s.reset(t, p, id, "On").Status)
 				close(web.released)
 				s.waitRunning(t, name)
-				eventually(t, "it boots the CD", func() bool { return s.vmi(name).Annotations[guest.KeyBootedFrom] == "kubevirt-redfish-cd" })
-				eventually(t, "the override is consumed", func() bool {
+				harness.Eventually(t, func() bool { return s.vmi(name).Annotations[guest.KeyBootedFrom] == "kubevirt-redfish-cd" }, "it boots the CD")
+				harness.Eventually(t, func() bool {
 					boot, _ := p.Get(t, Admin, system)["Boot"].(map[string]any)
 					return boot["BootSourceOverrideEnabled"] == "Disabled"
-				})
+				}, "the override is consumed")
 				s.reset(t, p, id, "ForceOff")
 				s.waitStopped(t, name)
 				p.eject(t, id)
-				eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
-				eventually(t, "the root disk is restored", func() bool {
+				harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
+				harness.Eventually(t, func() bool {
 					disks := s.vm(name).Spec.Template.Spec.Domain.Devices.Disks
 					return disks[0].Name == "root" && *disks[0].BootOrder == 1
-				})
+				}, "the root disk is restored")
 			})
 		}
 	})
@@ -123,10 +124,10 @@ func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
 		require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
 		p.waitCd(t, id, "Enabled")
 		b.reset(t, "On")
-		eventually(t, "a VMI waits for the image", func() bool { return s.vmi("node") != nil })
+		harness.Eventually(t, func() bool { return s.vmi("node") != nil }, "a VMI waits for the image")
 		p.eject(t, id)
 		s.waitRunning(t, "node")
-		eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
+		harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 	})
 }
 
@@ -151,7 +152,7 @@ func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 	p.waitCd(t, id, "Enabled")
 	if hotplug {
 		s.waitDisc(t, "node-0", true)
-		eventually(t, "the drive has no conditions", func() bool { _, _, conditions := p.cdState(t, id); return conditions == "null" })
+		harness.Eventually(t, func() bool { _, _, conditions := p.cdState(t, id); return conditions == "null" }, "the drive has no conditions")
 		p.eject(t, id)
 		s.waitDisc(t, "node-0", false)
 	} else {
@@ -162,7 +163,7 @@ func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 	require.Equal(t, uid, s.vmiUID("node-0"), "it never restarted")
 	s.reset(t, p, id, "ForceOff")
 	s.waitStopped(t, "node-0")
-	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
+	harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 }
 
 func TestLabImageSourceErrorsAreReported(t *testing.T) {
@@ -175,11 +176,11 @@ func TestLabImageSourceErrorsAreReported(t *testing.T) {
 	a := p.insert(t, id, "http://127.0.0.1:9/refused.iso")
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	require.Equal(t, http.StatusAccepted, s.reset(t, p, id, "On").Status)
-	eventually(t, "the drive reports a warning", func() bool { _, health, _ := p.cdState(t, id); return health == "Warning" })
+	harness.Eventually(t, func() bool { _, health, _ := p.cdState(t, id); return health == "Warning" }, "the drive reports a warning")
 	require.Equal(t, "PoweringOn", p.Power(t, Admin, id))
 	s.reset(t, p, id, "ForceOff")
 	p.eject(t, id)
-	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
+	harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 	require.Nil(t, s.vmi("node-0"))
 }
 
@@ -193,7 +194,7 @@ func TestLabMediaIsDeletedWithItsVM(t *testing.T) {
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	p.waitCd(t, id, "Enabled")
 	// An attempt that conflicted with virt-controller leaves a volume, which is deleted in the background.
-	eventually(t, "the DataVolume, its PVC and its Secret exist", func() bool { return len(s.mediaObjects(t)) == 3 })
+	harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 3 }, "the DataVolume, its PVC and its Secret exist")
 	require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Delete(t.Context(), "node-0", metav1.DeleteOptions{}))
-	eventually(t, "no objects are leaked", func() bool { return len(s.mediaObjects(t)) == 0 })
+	harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 }

@@ -8,10 +8,8 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/podspec"
 )
 
@@ -44,7 +43,7 @@ type localPod struct {
 	podspec.Resolver
 	container *corev1.Container
 	// program replaces the one that is built from this source tree.
-	program string
+	program harness.Program
 }
 
 // newLocalPod waits for a Deployment's rollout and returns one of its pods, which does not run yet.
@@ -61,10 +60,10 @@ func newLocalPod(t *testing.T, namespace, deployment string) *localPod {
 func (p *localPod) run(t *testing.T) *localPod {
 	t.Helper()
 	p.start(t)
-	eventually(t, p.Pod.Name+" is ready", func() bool {
+	harness.Eventually(t, func() bool {
 		require.False(t, p.HasExited(), "%s exited", p.Pod.Name)
 		return p.probe(t, p.container.ReadinessProbe) == nil
-	})
+	}, p.Pod.Name+" is ready")
 	p.requireProbes(t)
 	return p
 }
@@ -81,7 +80,7 @@ func (p *localPod) requireProbes(t *testing.T) {
 
 func rolledOutPod(t *testing.T, namespace, name string) *corev1.Pod {
 	t.Helper()
-	kubectl(t, "rollout", "status", "-n", namespace, "deployment/"+name, "--timeout", waitTimeout.String())
+	kubectl(t, "rollout", "status", "-n", namespace, "deployment/"+name, "--timeout", harness.Timeout.String())
 	deployment, err := lab.kube.AppsV1().Deployments(namespace).Get(t.Context(), name, metav1.GetOptions{})
 	require.NoError(t, err)
 	pods, err := lab.kube.CoreV1().Pods(namespace).List(t.Context(), metav1.ListOptions{LabelSelector: metav1.FormatLabelSelector(deployment.Spec.Selector)})
@@ -109,18 +108,16 @@ func (p *localPod) start(t *testing.T) {
 		env = append(env, "KUBEVIRT_REDFISH_SERVER_HOST="+p.PodIP, "KUBEVIRT_REDFISH_METRICS_LISTEN="+p.PodIP+":8080")
 	}
 	unshare := []string{"--map-root-user", "--mount", "--uts", "sh", "-ec", enterContainer, "sh", p.Pod.Name, p.writeRoot(t)}
-	command := exec.CommandContext(context.WithoutCancel(t.Context()), "unshare", append(unshare, args...)...)
-	command.Env = env
-	p.Process = harness.Start(t, command)
+	p.Process = harness.Shell{Env: env}.Start(t, "unshare", append(unshare, args...)...)
 }
 
 // writeRoot returns a directory with the program, the hosts file and the contents of the mounted volumes.
 func (p *localPod) writeRoot(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
-	binary := string(harness.Product(t))
-	runProgram(t, "install", "-D", cmp.Or(p.program, binary), filepath.Join(root, entryPoint))
-	runProgram(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
+	binary := cmp.Or(p.program, harness.Product(t))
+	harness.Host().Run(t, "install", "-D", string(binary), filepath.Join(root, entryPoint))
+	harness.Host().Run(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
 	for _, mount := range p.container.VolumeMounts {
 		require.Empty(t, mount.SubPath)
 		i := slices.IndexFunc(p.Pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
@@ -150,29 +147,15 @@ func (p *localPod) redfish(t *testing.T, scheme string, transport http.RoundTrip
 // with the same name. The test must not be parallel.
 func yieldShippedRole(t *testing.T) {
 	t.Helper()
-	LabKubeconfig(t)
+	sharedLab(t)
 	kubectl(t, "delete", "clusterrole", string(ShippedRole))
-	t.Cleanup(func() { require.NoError(t, lab.apply(context.WithoutCancel(t.Context()), readManifest("machines"))) })
+	t.Cleanup(func() {
+		require.NoError(t, lab.apply(context.WithoutCancel(t.Context()), simcluster.Manifest("machines")))
+	})
 }
 
 // kubectl runs as the administrator and returns the standard output.
 func kubectl(t *testing.T, args ...string) string {
 	t.Helper()
-	programs, err := LabPrograms()
-	require.NoError(t, err)
-	common := []string{"--kubeconfig", lab.cluster.Kubeconfig, "--cache-dir", filepath.Join(filepath.Dir(lab.cluster.Kubeconfig), "kubectl")}
-	return runProgram(t, filepath.Join(programs, "kubectl"), append(common, args...)...)
-}
-
-// runProgram returns the standard output of a program that has to succeed. It also works during cleanup.
-func runProgram(t *testing.T, program string, args ...string) string {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.Context()), 2*waitTimeout)
-	defer cancel()
-	var stderr strings.Builder
-	command := exec.CommandContext(ctx, program, args...)
-	command.Stderr = &stderr
-	out, err := command.Output()
-	require.NoError(t, err, "%s\n%s%s", command, out, &stderr)
-	return strings.TrimSpace(string(out))
+	return lab.cluster.Kubectl(t, args...)
 }

@@ -10,9 +10,9 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // mustReset requires that the reset returns 202 or 204.
@@ -39,7 +39,7 @@ func TestLabSpecRunningAndRunStrategyAreNeverMixed(t *testing.T) {
 				for _, resetType := range []string{"ForceRestart", "GracefulRestart"} {
 					before := s.vmiUID(name)
 					s.mustReset(t, p, id, resetType)
-					eventually(t, resetType+" creates a new VMI", func() bool { return s.vmiUID(name) != before && s.vmiUID(name) != "" })
+					harness.Eventually(t, func() bool { return s.vmiUID(name) != before && s.vmiUID(name) != "" }, resetType+" creates a new VMI")
 					s.waitRunning(t, name)
 					s.waitStatus(t, p, id, "On Enabled OK")
 				}
@@ -95,10 +95,10 @@ func TestLabForcedResetsDoNotWaitForTheGracePeriod(t *testing.T) {
 				s.waitStatus(t, p, id, "On Enabled OK")
 				before := s.vmiUID(name)
 				s.mustReset(t, p, id, "ForceRestart")
-				eventually(t, "a new VMI runs", func() bool {
+				harness.Eventually(t, func() bool {
 					vmi := s.vmi(name)
 					return vmi != nil && vmi.UID != before && vmi.Status.Phase == virtv1.Running
-				})
+				}, "a new VMI runs")
 				s.waitRunning(t, name)
 				s.waitStatus(t, p, id, "On Enabled OK")
 				s.mustReset(t, p, id, "ForceOff")
@@ -127,7 +127,7 @@ func TestLabPowerOnDuringShutdownCompletes(t *testing.T) {
 					require.Contains(t, []string{ShuttingDown, "PoweringOn", "On"}, p.Power(t, Admin, id))
 					time.Sleep(2 * time.Second)
 				}
-				eventually(t, "a new VMI runs", func() bool { return s.vmiUID(name) != "" && s.vmiUID(name) != before })
+				harness.Eventually(t, func() bool { return s.vmiUID(name) != "" && s.vmiUID(name) != before }, "a new VMI runs")
 				s.waitRunning(t, name)
 				s.waitStatus(t, p, id, "On Enabled OK")
 			})
@@ -153,9 +153,9 @@ func TestLabAPIRequestCounts(t *testing.T) {
 			require.Len(t, withoutLateRead(withoutRetries(calls)), liveReads+want, "%s: %v", resetType, calls)
 		}
 	}
-	eventually(t, "virt-controller has defaulted the spec", func() bool {
+	harness.Eventually(t, func() bool {
 		return s.vm("node-0").Spec.Template.Spec.Domain.Firmware != nil
-	})
+	}, "virt-controller has defaulted the spec")
 	unchanged := func(resetTypes ...string) {
 		t.Helper()
 		vm, uid := s.vm("node-0"), s.vmiUID("node-0")

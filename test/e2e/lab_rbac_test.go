@@ -15,6 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 const (
@@ -34,7 +36,7 @@ func (s *Space) useAllPermissions(t *testing.T, p *Product) {
 		previous := s.vmiUID("node-0")
 		s.mustReset(t, p, id, step.resetType)
 		if strings.HasSuffix(step.resetType, "Restart") { // the previous guest also reads as On
-			eventually(t, "the VMI is replaced", func() bool { return s.vmiUID("node-0") != previous })
+			harness.Eventually(t, func() bool { return s.vmiUID("node-0") != previous }, "the VMI is replaced")
 			s.waitRunning(t, "node-0")
 		}
 		s.waitStatus(t, p, id, step.end+" Enabled OK")
@@ -94,7 +96,7 @@ func TestLabUnreadableNamespaceIsEmpty(t *testing.T) {
 func TestLabShippedRoleIsMinimal(t *testing.T) {
 	t.Parallel()
 	s, other := NewSpace(t, ShippedRole), NewSpace(t, ShippedRole)
-	require.NoError(t, s.apply(t.Context(), s.withNamespace(readManifest("identity"))))
+	require.NoError(t, s.apply(t.Context(), s.withNamespace(simcluster.Manifest("identity"))))
 	client, err := kubernetes.NewForConfig(s.Account)
 	require.NoError(t, err)
 	isAllowed := func(a authorizationv1.ResourceAttributes) bool {
@@ -103,9 +105,9 @@ func TestLabShippedRoleIsMinimal(t *testing.T) {
 		require.NoError(t, err)
 		return resp.Status.Allowed
 	}
-	eventually(t, "the cluster's identity can be read", func() bool {
+	harness.Eventually(t, func() bool {
 		return isAllowed(authorizationv1.ResourceAttributes{Verb: "get", Resource: "namespaces", Namespace: metav1.NamespaceSystem, Name: metav1.NamespaceSystem})
-	})
+	}, "the cluster's identity can be read")
 	require.True(t, isAllowed(authorizationv1.ResourceAttributes{Verb: "get", Resource: "secrets", Namespace: s.Name, Name: "kubevirt-redfish-tls"}))
 	require.True(t, isAllowed(authorizationv1.ResourceAttributes{Verb: "patch", Group: "kubevirt.io", Resource: "virtualmachines", Namespace: s.Name}))
 	for name, a := range map[string]authorizationv1.ResourceAttributes{

@@ -17,6 +17,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // resetTable holds the expected results. Its header explains the notation.
@@ -190,7 +191,7 @@ func (r resetTest) setUp(t *testing.T) (id string) {
 		r.waitStopped(t, name)
 	case "ended":
 		r.triggerGuest(t, name, "shutdown")
-		eventually(t, name+" ends", func() bool { return r.vmi(name).Status.Phase == virtv1.Succeeded })
+		harness.Eventually(t, func() bool { return r.vmi(name).Status.Phase == virtv1.Succeeded }, name+" ends")
 	case "stopping":
 		r.beginShutdown(t, name)
 	}
@@ -213,10 +214,10 @@ func (r resetTest) beginShutdown(t *testing.T, name string) {
 func (r resetTest) waitInitialState(t *testing.T, id string) {
 	t.Helper()
 	want := map[string]string{"off": "Off", "running": "On", "paused": "Paused", "stopping": ShuttingDown, "ended": "Off"}[r.state]
-	eventually(t, id+" shows "+want, func() bool {
+	harness.Eventually(t, func() bool {
 		a := r.p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil)
 		return powerOf(a.Body) == want
-	})
+	}, id+" shows "+want)
 }
 
 // waitEndState also requires that the state is stable.
@@ -227,7 +228,7 @@ func (r resetTest) waitEndState(t *testing.T, id string, before types.UID) {
 		last = r.currentState(t, id, before)
 		return last == r.end
 	}
-	eventually(t, id+" is "+r.end, reached)
+	harness.Eventually(t, reached, id+" is "+r.end)
 	time.Sleep(time.Second)
 	require.True(t, reached(), "%s became %s, then %s", id, r.end, last)
 }
@@ -255,9 +256,9 @@ func (r resetTest) waitTask(t *testing.T, resp Response) {
 	t.Helper()
 	monitor := resp.Header.Get("Location")
 	require.NotEmpty(t, monitor)
-	eventually(t, monitor+" ends", func() bool {
+	harness.Eventually(t, func() bool {
 		return r.p.Do(t, Admin, http.MethodGet, monitor, nil).Status == http.StatusNoContent
-	})
+	}, monitor+" ends")
 }
 
 // requireStrategyKept checks the run strategy, powering the VM on first if it was forced off.

@@ -3,13 +3,12 @@ package e2e
 import (
 	"net/http"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	authorizationv1 "k8s.io/api/authorization/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The shipped role grants access to the two Secrets by name.
@@ -24,12 +23,12 @@ func TestLabReplicasShareSessionsAndAccounts(t *testing.T) {
 	a, b := Start(t, c), Start(t, c)
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK })
 	session := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, session.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, a.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, session.status(t, a, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return session.status(t, b, "/redfish/v1/Systems") == http.StatusUnauthorized })
 	later := Start(t, c)
 	logIn(t, later, "made", "pw-B-long")
 	for _, p := range []*Product{a, b, later} {

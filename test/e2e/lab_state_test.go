@@ -33,19 +33,19 @@ func systemStatus(t *testing.T, p *Product, id string) (text, messages string) {
 // waitStatus waits until the system exists and systemStatus returns want.
 func (s *Space) waitStatus(t *testing.T, p *Product, id, want string) (messages string) {
 	t.Helper()
-	eventually(t, id+" exists", func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil).Status == http.StatusOK
-	})
+	}, id+" exists")
 	var text string
 	defer func() {
 		if t.Failed() {
 			t.Logf("%s shows %s: %s", id, text, messages)
 		}
 	}()
-	eventually(t, id+" shows "+want, func() bool {
+	harness.Eventually(t, func() bool {
 		text, messages = systemStatus(t, p, id)
 		return text == want
-	})
+	}, id+" shows "+want)
 	return messages
 }
 
@@ -97,7 +97,7 @@ var stateCases = map[string]stateCase{
 		require.NoError(t, s.virt.KubevirtV1().VirtualMachineInstances(s.Name).Pause(t.Context(), name, &virtv1.PauseOptions{}))
 	}},
 	"probe-fails": {vmSpec: vmSpec{strategy: runAlways, mutate: withProbe}, want: "On Enabled Warning", message: "no longer ready", setUp: func(t *testing.T, s *Space, p *Product, name string) {
-		eventually(t, "the guest is ready", func() bool { return s.vm(name).Status.Ready })
+		harness.Eventually(t, func() bool { return s.vm(name).Status.Ready }, "the guest is ready")
 		s.waitStatus(t, p, s.Name+"."+name, "On Enabled OK")
 		s.triggerGuest(t, name, "hang")
 	}},
@@ -144,10 +144,10 @@ func TestLabStatesAreReported(t *testing.T) {
 			id := s.createVM(t, name, tc.vmSpec)
 			tc.setUp(t, s, p, name)
 			var messages string
-			eventually(t, id+" reports "+tc.message, func() bool {
+			harness.Eventually(t, func() bool {
 				messages = s.waitStatus(t, p, id, tc.want)
 				return strings.Contains(messages, tc.message)
-			})
+			}, id+" reports "+tc.message)
 			require.Equal(t, tc.message == "", messages == "", messages)
 		})
 	}
@@ -165,9 +165,9 @@ func TestLabTerminatingVMAcceptsOnlyForceOff(t *testing.T) {
 		require.Equal(t, http.StatusConflict, s.reset(t, p, id, resetType).Status, resetType)
 	}
 	s.mustReset(t, p, id, "ForceOff")
-	eventually(t, "the VM is absent", func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil).Status == http.StatusNotFound
-	})
+	}, "the VM is absent")
 	require.Equal(t, http.StatusNotFound, s.reset(t, p, id, "On").Status)
 }
 

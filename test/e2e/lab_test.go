@@ -6,6 +6,8 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/klog/v2"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestMain(m *testing.M) {
@@ -28,7 +30,7 @@ func TestLabGofishReadsAndPowerCycles(t *testing.T) {
 	forBothRoles(t, func(t *testing.T, s *Space) {
 		id := s.createVM(t, "node-0", vmSpec{})
 		p := s.Serve(t)
-		eventually(t, "the system exists", func() bool { return p.Do(t, Admin, "GET", "/redfish/v1/Systems/"+id, nil).Status == 200 })
+		harness.Eventually(t, func() bool { return p.Do(t, Admin, "GET", "/redfish/v1/Systems/"+id, nil).Status == 200 }, "the system exists")
 		gofishReadsAndPowerCycles(t, p, id)
 	})
 }

@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The release is bound in all namespaces. Its values name only the installer's, but it also serves a control plane in another.
 func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) {
 	yieldShippedRole(t)
-	source, program := BuildRelease(t, "380585e")
+	source, program := harness.Release(t, "380585e")
 	r, other := newRelease(t), newEmptySpace(t)
 	first := r.installRelease(t, source, program)
 	running, session := r.runningVMIs(t), logIn(t, r.vm.Product, Admin, first.password)
@@ -23,7 +25,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	t.Log("upgrade, with the control plane's namespace listed as the manual says")
 	r.stopPods(t)
 	r.upgradeToThisChart(t, "--set", "image.tag=next,namespaces={"+r.machines.Name+","+r.site.Name+"}")
-	eventually(t, "the server is confined", func() bool { return len(c.admitted(t)) == 0 })
+	harness.Eventually(t, func() bool { return len(c.admitted(t)) == 0 }, "the server is confined")
 	const server = "system:serviceaccount:" + releaseNamespace + ":kubevirt-redfish"
 	require.True(t, allowed(t, server, watchVMsAccess(r.site.Name)), "members stay served until the new controller runs")
 	r.runPods(t)
@@ -53,7 +55,7 @@ func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
 
 func upgradeFromConfinedRelease(t *testing.T, commit string) {
 	yieldShippedRole(t)
-	source, program := BuildRelease(t, commit)
+	source, program := harness.Release(t, commit)
 	r := newRelease(t)
 	first := r.installRelease(t, source, program)
 	running := r.runningVMIs(t)
@@ -71,7 +73,7 @@ func upgradeFromConfinedRelease(t *testing.T, commit string) {
 }
 
 // installRelease installs a release with a running VM and a control plane, and returns the generated login.
-func (r *release) installRelease(t *testing.T, source, program string) credentials {
+func (r *release) installRelease(t *testing.T, source string, program harness.Program) credentials {
 	t.Helper()
 	runHelm(t, releaseNamespace, append([]string{"install", releaseName, filepath.Join(source, "manifests/chart"), "--create-namespace"}, r.upgradeValues()...)...)
 	r.vm = r.machines.createTestVM(t, "master-0", enabledVM())
@@ -95,7 +97,7 @@ func (r *release) upgradeValues() []string {
 
 func (r *release) upgradeToThisChart(t *testing.T, args ...string) {
 	t.Helper()
-	routeGuard(t, `{"url": null, "service": {"namespace": "`+releaseNamespace+`", "name": "`+guardName+`"}}`) // as Helm left it
+	restoreGuardService(t, releaseNamespace)
 	runHelm(t, releaseNamespace, slices.Concat([]string{"upgrade", releaseName, chartDir}, r.upgradeValues(), args)...)
 }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -16,7 +15,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // vmSpec describes a VM with a disk and a NIC. The zero value is Halted.
@@ -72,7 +70,7 @@ func (s *Space) createVM(t *testing.T, name string, m vmSpec) string {
 	t.Helper()
 	_, err := s.virt.KubevirtV1().VirtualMachines(s.Name).Create(t.Context(), m.build(name), metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, name+" exists", func() bool { return s.vm(name) != nil })
+	harness.Eventually(t, func() bool { return s.vm(name) != nil }, name+" exists")
 	return s.Name + "." + name
 }
 
@@ -96,19 +94,13 @@ func (s *Space) vmiUID(name string) types.UID {
 	return ""
 }
 
-// eventually polls on the test goroutine, so condition may fail the test.
-func eventually(t *testing.T, what string, condition func() bool) {
-	t.Helper()
-	poll.Until(t, condition, waitTimeout, 50*time.Millisecond, what)
-}
-
 // waitRunning waits until the VMI is Running and no state change request is pending.
 func (s *Space) waitRunning(t *testing.T, name string) *virtv1.VirtualMachineInstance {
 	t.Helper()
-	eventually(t, name+" runs", func() bool {
+	harness.Eventually(t, func() bool {
 		vmi := s.vmi(name)
 		return vmi != nil && vmi.Status.Phase == virtv1.Running
-	})
+	}, name+" runs")
 	s.waitSettled(t, name)
 	return s.vmi(name)
 }
@@ -116,16 +108,16 @@ func (s *Space) waitRunning(t *testing.T, name string) *virtv1.VirtualMachineIns
 // waitStopped waits until there is no VMI and no state change request is pending.
 func (s *Space) waitStopped(t *testing.T, name string) {
 	t.Helper()
-	eventually(t, name+" has no VMI", func() bool { return s.vmi(name) == nil })
+	harness.Eventually(t, func() bool { return s.vmi(name) == nil }, name+" has no VMI")
 	s.waitSettled(t, name)
 }
 
 func (s *Space) waitSettled(t *testing.T, name string) {
 	t.Helper()
-	eventually(t, name+" has no request", func() bool {
+	harness.Eventually(t, func() bool {
 		vm := s.vm(name)
 		return vm != nil && len(vm.Status.StateChangeRequests) == 0
-	})
+	}, name+" has no request")
 }
 
 // stop stops the VM through KubeVirt, bypassing the server.
@@ -136,10 +128,10 @@ func (s *Space) stop(t *testing.T, name string, grace *int64) {
 
 func (s *Space) waitTerminating(t *testing.T, name string) {
 	t.Helper()
-	eventually(t, name+" shuts down", func() bool {
+	harness.Eventually(t, func() bool {
 		vmi := s.vmi(name)
 		return vmi != nil && vmi.DeletionTimestamp != nil
-	})
+	}, name+" shuts down")
 }
 
 // triggerGuest makes the guest shut down, crash or hang.
@@ -161,11 +153,11 @@ func (s *Space) restoreSpare(t *testing.T) {
 	t.Helper()
 	ctx := context.WithoutCancel(t.Context())
 	require.NoError(t, s.patchNode(ctx, harness.SpareNode, `{"metadata": {"annotations": {"`+guest.KeyNodeDown+`": null}}}`))
-	eventually(t, harness.SpareNode+" is back", func() bool {
+	harness.Eventually(t, func() bool {
 		node, err := s.kube.CoreV1().Nodes().Get(ctx, harness.SpareNode, metav1.GetOptions{})
 		require.NoError(t, err)
 		return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
 			return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
 		})
-	})
+	}, harness.SpareNode+" is back")
 }

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // TestLabMissingPermissionsAreReportedOnce covers the legacy role, which cannot create Events.
@@ -17,7 +19,7 @@ func TestLabShippedRoleCreatesEvents(t *testing.T) {
 	want := []string{`RedfishSettingsChanged: User "admin" set assetTag="a"`, `RedfishReset: User "admin" requested reset On`}
 	s.mustReset(t, p, id, "ForceOff") // changes nothing
 	p.setAssetTag(t, Admin, id, "a")
-	eventually(t, "the first Event exists", func() bool { return slices.Equal(want[:1], redfishEvents(t, s.kube, s.virt, s.Name, "node-0")) })
+	harness.Eventually(t, func() bool { return slices.Equal(want[:1], redfishEvents(t, s.kube, s.virt, s.Name, "node-0")) }, "the first Event exists")
 	s.mustReset(t, p, id, "On")
 	requireLogNamesNoUser(t, p, id)
 	p.Stop()
@@ -25,7 +27,7 @@ func TestLabShippedRoleCreatesEvents(t *testing.T) {
 	require.Empty(t, p.Log.Records(permissionDeniedMessage))
 
 	restarted := s.Serve(t)
-	eventually(t, "the audit log is restored from the Events", func() bool {
+	harness.Eventually(t, func() bool {
 		return len(logEntries(t, restarted, Admin, "/redfish/v1/Managers/"+id+"/LogServices/Audit")) == len(want)
-	})
+	}, "the audit log is restored from the Events")
 }

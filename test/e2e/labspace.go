@@ -21,8 +21,8 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // ClusterRole names the ClusterRole that a server has on the lab.
@@ -38,17 +38,6 @@ const (
 //go:embed testdata/documented-clusterrole.yaml
 var documentedRole string
 
-func readManifest(name string) string {
-	text, err := manifests.Files.ReadFile("rbac/" + name + ".yaml")
-	if err != nil {
-		text, err = manifests.Files.ReadFile("base/server/" + name + ".yaml")
-	}
-	if err != nil {
-		panic(err) // embedded
-	}
-	return string(text)
-}
-
 // policiesLabel marks the namespaces in which sharedPolicies apply.
 const policiesLabel = "e2e-policies"
 
@@ -60,7 +49,7 @@ var sharedNames = strings.NewReplacer("name: kubevirt-redfish-", "name: e2e-", "
 func sharedPolicies() string {
 	var documents []string
 	for _, name := range []string{"importer-role", "secret-policy", "volume-policy", "vm-policy", "pod-policy"} {
-		documents = append(documents, readManifest(name))
+		documents = append(documents, simcluster.Manifest(name))
 	}
 	const actions = "  validationActions:"
 	selector := "  matchResources: {namespaceSelector: {matchLabels: {" + policiesLabel + ": enforced}}}\n"
@@ -111,7 +100,7 @@ func newEmptySpace(t *testing.T) *Space {
 // install applies the shipped RBAC manifests with the test's namespace and role.
 func (s *Space) install(t *testing.T) {
 	t.Helper()
-	for _, text := range []string{s.withNamespace(readManifest("serviceaccount")), s.withNamespace(readManifest("own")), s.bindingIn(s.Name)} {
+	for _, text := range []string{s.withNamespace(simcluster.Manifest("serviceaccount")), s.withNamespace(simcluster.Manifest("own")), s.bindingIn(s.Name)} {
 		require.NoError(t, s.apply(t.Context(), text))
 	}
 	if s.role == ShippedRole {
@@ -121,7 +110,7 @@ func (s *Space) install(t *testing.T) {
 
 // bindingIn returns a RoleBinding that grants the role in namespace.
 func (s *Space) bindingIn(namespace string) string {
-	text := strings.Replace(s.withNamespace(readManifest("bind-namespace")), string(ShippedRole), string(s.role), 1)
+	text := strings.Replace(s.withNamespace(simcluster.Manifest("bind-namespace")), string(ShippedRole), string(s.role), 1)
 	return strings.Replace(text, "metadata:\n", "metadata:\n  namespace: "+namespace+"\n", 1)
 }
 

@@ -5,13 +5,13 @@ import (
 	"reflect"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 func logEntries(t *testing.T, p *Product, user auth.UserName, log string) []map[string]any {
@@ -42,16 +42,16 @@ func TestLogServicesListEventsAndAuditEntries(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Operator, "cp1.node-1", "On").Status)
 	a.WaitPower(t, Operator, "cp1.node-1", "On")
 	waitComplete := func(p *Product) {
-		poll.Until(t, func() bool {
+		harness.Eventually(t, func() bool {
 			found := messageIDs(logEntries(t, p, Operator, log))
 			return slices.Contains(found, "Started") && slices.Contains(found, "SuccessfulCreate")
-		}, waitTimeout, 10*time.Millisecond, "Events of both the VM and the VMI")
+		}, "Events of both the VM and the VMI")
 	}
 	waitInSync := func(p *Product) {
 		waitComplete(p)
-		eventually(t, "the replicas are in sync", func() bool {
+		harness.Eventually(t, func() bool {
 			return reflect.DeepEqual(logEntries(t, a, Operator, log), logEntries(t, p, Operator, log))
-		})
+		}, "the replicas are in sync")
 	}
 	waitComplete(a)
 	waitInSync(b)
@@ -71,7 +71,7 @@ func TestLogsAreReadFromMemoryAndHidden(t *testing.T) {
 	p, _ := Odd(t)
 	const log = "/redfish/v1/Systems/cp1.node-1/LogServices/Events"
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, "cp1.node-1", "On").Status)
-	poll.Until(t, func() bool { return len(logEntries(t, p, Operator, log)) >= 2 }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return len(logEntries(t, p, Operator, log)) >= 2 })
 	before := p.Calls.Load()
 	entries := logEntries(t, p, Operator, log)
 	require.Equal(t, before, p.Calls.Load())
@@ -83,13 +83,11 @@ func TestLogsAreReadFromMemoryAndHidden(t *testing.T) {
 
 func TestEventLogIsDisabledWithoutPermission(t *testing.T) {
 	t.Parallel()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, cluster.Faults().Inject("resource=events deny"))
 	p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}}, Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
 	const log = "/redfish/v1/Systems/cp1.node-1/LogServices/Events"
-	poll.Until(t, func() bool { return p.Get(t, Admin, log)["ServiceEnabled"] == false }, waitTimeout, 10*time.Millisecond)
+	harness.Eventually(t, func() bool { return p.Get(t, Admin, log)["ServiceEnabled"] == false })
 	require.Empty(t, logEntries(t, p, Admin, log))
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	p.WaitPower(t, Admin, "cp1.node-1", "On")

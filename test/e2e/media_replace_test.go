@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func (p *Product) replace(t testing.TB, id, image string) Response {
@@ -39,11 +38,11 @@ func TestReplacingKeepsTheOldMediumIfTheNewOneIsRefused(t *testing.T) {
 	p.waitCd(t, id, "Enabled")
 	require.Equal(t, s.URL+"/new.iso", attachedImageURL(t, cluster, "node-0"))
 	require.Less(t, p.Reset(t, Admin, id, "ForceOff").Status, http.StatusMultipleChoices)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return !slices.ContainsFunc(importObjects(t, cluster, "cp1"), func(name string) bool {
 			return slices.Contains(old, name) && !slices.Contains(before, name)
 		})
-	}, waitTimeout, 10*time.Millisecond, "the old volume remains")
+	}, "the old volume remains")
 }
 
 func TestPendingStartWaitsForTheReplacement(t *testing.T) {
@@ -58,7 +57,7 @@ func TestPendingStartWaitsForTheReplacement(t *testing.T) {
 			require.Less(t, p.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/"+id, boot).Status, http.StatusMultipleChoices)
 			require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, id, "On").Status)
 			require.Equal(t, http.StatusAccepted, p.replace(t, id, s.URL+"/new.iso").Status)
-			poll.Until(t, func() bool { return strings.HasSuffix(bootedFrom(t, cluster, "node-1"), "-cd") }, waitTimeout, 10*time.Millisecond)
+			harness.Eventually(t, func() bool { return strings.HasSuffix(bootedFrom(t, cluster, "node-1"), "-cd") })
 			require.Equal(t, s.URL+"/new.iso", attachedImageURL(t, cluster, "node-1"))
 		})
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,11 +18,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // liveImage boots a guest that keeps running.
-var liveImage = "GUEST-CONTENT live\n" + strings.Repeat("\x00", 64<<10)
+var liveImage = guestImage("live")
+
+func guestImage(content string) harness.Image { return harness.GuestImage(content).Padded(64 << 10) }
+
+// plainDownload serves an image without ranges or a modification time.
+func plainDownload(image harness.Image) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(image) })
+}
+
+// serveSelfSigned is [harness.Serve] with a certificate that nothing trusts.
+func serveSelfSigned(t testing.TB, handler http.Handler) *httptest.Server {
+	server := harness.NewServer(t, handler)
+	server.StartTLS()
+	return server
+}
 
 // imageServer blocks downloads under /slow/ until released is closed. /missing* returns 404, and so does /vanishing.iso
 // except for probes.
@@ -36,8 +50,8 @@ type imageServer struct {
 func serveImages(t testing.TB) *imageServer {
 	t.Helper()
 	s := &imageServer{released: make(chan struct{})}
-	s.Server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		isDownload := r.Method == http.MethodGet && r.Header.Get("Range") == ""
+	s.Server = harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		isDownload := harness.IsDownload(r)
 		if isDownload && strings.HasPrefix(r.URL.Path, "/slow/") {
 			select {
 			case <-s.released:
@@ -50,9 +64,8 @@ func serveImages(t testing.TB) *imageServer {
 			http.NotFound(w, r)
 			return
 		}
-		http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000, 0), strings.NewReader(liveImage))
+		liveImage.ServeHTTP(w, r)
 	}))
-	t.Cleanup(s.Close)
 	return s
 }
 
@@ -82,16 +95,14 @@ func (p *Product) cdState(t testing.TB, id string) (state, health, conditions st
 
 func (p *Product) waitCd(t testing.TB, id, state string) {
 	t.Helper()
-	poll.Until(t, func() bool { now, _, _ := p.cdState(t, id); return now == state }, waitTimeout, 10*time.Millisecond, "the drive of %s does not become %s", id, state)
+	harness.Eventually(t, func() bool { now, _, _ := p.cdState(t, id); return now == state }, "the drive of %s does not become %s", id, state)
 }
 
 // startFastCluster starts a server and a simulator with the default fleet and no delays.
 func startFastCluster(t testing.TB, opts sim.Options, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
 	opts.Fleet, opts.Delays = sim.DefaultFleet(), &sim.Delays{}
-	cluster, err := sim.Start(t.Context(), opts)
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, opts)
 	c := Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
@@ -136,7 +147,7 @@ func importObjects(t testing.TB, cluster *sim.Server, namespace string) []string
 // bootedFrom returns the guest's boot device.
 func bootedFrom(t testing.TB, cluster *sim.Server, name string) string {
 	t.Helper()
-	vmi, err := virtClient(t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), name, metav1.GetOptions{})
+	vmi, err := simcluster.Virt(t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), name, metav1.GetOptions{})
 	if err != nil {
 		return ""
 	}
@@ -146,7 +157,7 @@ func bootedFrom(t testing.TB, cluster *sim.Server, name string) string {
 // hasDisc reports whether a hotplugged disc has reached the guest.
 func hasDisc(t testing.TB, cluster *sim.Server, name string) (present bool) {
 	t.Helper()
-	vmi, err := virtClient(t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), name, metav1.GetOptions{})
+	vmi, err := simcluster.Virt(t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), name, metav1.GetOptions{})
 	require.NoError(t, err)
 	for i := range vmi.Status.VolumeStatus {
 		if v := &vmi.Status.VolumeStatus[i]; v.Name == "kubevirt-redfish-cd" {
@@ -166,7 +177,7 @@ func attachedImageURL(t testing.TB, cluster *sim.Server, name string) string {
 	t.Helper()
 	cdi, err := containerizeddataimporter.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	for _, v := range readVM(t, virtClient(t, cluster), "cp1", name).Spec.Template.Spec.Volumes {
+	for _, v := range readVM(t, simcluster.Virt(t, cluster), "cp1", name).Spec.Template.Spec.Volumes {
 		if v.Name == "kubevirt-redfish-cd" {
 			dv, err := cdi.CdiV1beta1().DataVolumes("cp1").Get(t.Context(), v.DataVolume.Name, metav1.GetOptions{})
 			require.NoError(t, err)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
-	"time"
 
 	"github.com/stmcginnis/gofish/schemas"
 	"github.com/stretchr/testify/require"
@@ -12,8 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestHiddenMemberCountsTowardsQuorumAndIsNotNamed(t *testing.T) {
@@ -30,7 +28,7 @@ func TestHiddenMemberCountsTowardsQuorumAndIsNotNamed(t *testing.T) {
 		m, _ := p.Get(t, Operator, uri)["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["Member"].(map[string]any)
 		return m
 	}
-	poll.Until(t, func() bool { return member()["HealthyMembers"] == 3.0 }, testwait.Timeout, 5*time.Millisecond)
+	harness.Eventually(t, func() bool { return member()["HealthyMembers"] == 3.0 })
 	require.Equal(t, http.StatusNotFound, p.Do(t, Operator, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status)
 	etag := p.Get(t, Operator, uri)["@odata.etag"]
 	stream := openStream(t, p, BasicHeader(Operator))

@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -14,6 +13,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // installResult is what a VM does after its installer has rebooted or powered off.
@@ -56,9 +57,9 @@ func (pc platformCase) play(t *testing.T, b *testVM) {
 	vms := b.virt.KubevirtV1().VirtualMachines(b.namespace)
 	_, err := vms.Create(t.Context(), vmSpec{strategy: pc.strategy.spec, mutate: pc.customize}.build(b.name), metav1.CreateOptions{})
 	require.NoError(t, err)
-	eventually(t, "the System exists", func() bool {
+	harness.Eventually(t, func() bool {
 		return b.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+b.id(), nil).Status == http.StatusOK
-	})
+	}, "the System exists")
 	c := &flowClient{testVM: b, isoServer: serveISO(t)}
 	pc.playHistory(t, c)
 	c.publish(waitingInstaller)
@@ -127,8 +128,7 @@ func playPXE(t *testing.T, c *flowClient, want installResult) installResult {
 
 // playIronic follows Ironic's direct deploy interface, which selects the disk and ejects before its agent powers off.
 func playIronic(t *testing.T, c *flowClient, want installResult) installResult {
-	selfSigned := httptest.NewTLSServer(c.isoServer)
-	t.Cleanup(selfSigned.Close)
+	selfSigned := serveSelfSigned(t, c.isoServer)
 	a := c.insert(t, c.id(), selfSigned.URL+"/boot.iso")
 	require.Equal(t, http.StatusAccepted, a.Status, a.Text)
 	c.bootFrom(t, "Cd", "Once")
@@ -150,7 +150,7 @@ func (c *flowClient) nextBoot(t *testing.T, start func()) string {
 	t.Helper()
 	before := c.bootHistory(t)
 	start()
-	eventually(t, "a boot follows "+before, func() bool { return c.bootHistory(t) != before })
+	harness.Eventually(t, func() bool { return c.bootHistory(t) != before }, "a boot follows "+before)
 	c.waitRunning(t)
 	_, device, _ := strings.Cut(strings.TrimPrefix(c.bootHistory(t), before), ":")
 	return device
@@ -166,12 +166,12 @@ func (c *flowClient) installFrom(t *testing.T, device string, start func()) {
 // rebootInstaller also checks that the System does not warn of a loop.
 func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installResult {
 	t.Helper()
-	eventually(t, "the System has no warning", func() bool { return !strings.Contains(c.conditions(t), `"Warning"`) })
+	harness.Eventually(t, func() bool { return !strings.Contains(c.conditions(t), `"Warning"`) }, "the System has no warning")
 	if got := c.endInstaller(t, "reboot", want); got != bootsInstaller {
 		return got
 	}
 	// The server must end that second run at once.
-	eventually(t, "the disk boots in a new VMI", func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") })
+	harness.Eventually(t, func() bool { return strings.HasSuffix(c.bootHistory(t), " new:root") }, "the disk boots in a new VMI")
 	c.waitRunning(t)
 	return bootsDiskAfterRestart
 }
@@ -180,18 +180,18 @@ func (c *flowClient) rebootInstaller(t *testing.T, want installResult) installRe
 // more time before it counts as off, so that a slow host cannot fail the test.
 func (c *flowClient) endInstaller(t *testing.T, action string, want installResult) installResult {
 	t.Helper()
-	limit := waitTimeout / 2
+	limit := harness.Timeout / 2
 	if want == staysOff {
 		limit = 500 * time.Millisecond
 	}
 	before, lastOn := c.bootHistory(t), time.Now()
 	c.triggerGuest(t, action)
-	eventually(t, "the VM boots or stays off", func() bool {
+	poll.Until(t, func() bool {
 		if c.Power(t, Admin, c.id()) != "Off" {
 			lastOn = time.Now()
 		}
 		return time.Since(lastOn) > limit || c.bootHistory(t) != before
-	})
+	}, harness.Timeout, 50*time.Millisecond, "the VM boots or stays off")
 	_, device, booted := strings.Cut(strings.TrimPrefix(c.bootHistory(t), before), ":")
 	if !booted {
 		return staysOff

@@ -6,13 +6,13 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/kubernetes"
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // platform is a distribution of KubeVirt with the versions and feature gates that it ships.
@@ -133,10 +133,8 @@ func (p *platform) start(t *testing.T) *testVM {
 	t.Helper()
 	options := p.options
 	options.Fleet, options.Delays, options.Program = sim.DefaultFleet(), &sim.Delays{}, runImporter
-	cluster, err := sim.Start(t.Context(), options)
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
-	b := &testVM{namespace: "cp1", virt: virtClient(t, cluster), kube: kubernetes.NewForConfigOrDie(cluster.RESTConfig())}
+	cluster := simcluster.Start(t, options)
+	b := &testVM{namespace: "cp1", virt: simcluster.Virt(t, cluster), kube: kubernetes.NewForConfigOrDie(cluster.RESTConfig())}
 	b.Product = Start(t, Config{
 		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 		Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},

@@ -14,16 +14,11 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
-
-func virtClient(t testing.TB, cluster *sim.Server) kubevirtclient.Interface {
-	t.Helper()
-	client, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
-	require.NoError(t, err)
-	return client
-}
 
 func readVM(t testing.TB, client kubevirtclient.Interface, namespace, name string) *virtv1.VirtualMachine {
 	t.Helper()
@@ -32,29 +27,22 @@ func readVM(t testing.TB, client kubevirtclient.Interface, namespace, name strin
 	return vm
 }
 
-func vmiUID(t testing.TB, client kubevirtclient.Interface, namespace, name string) types.UID {
-	t.Helper()
-	vmi, err := client.KubevirtV1().VirtualMachineInstances(namespace).Get(t.Context(), name, metav1.GetOptions{})
-	require.NoError(t, err)
-	return vmi.UID
-}
-
 // The VM's grace period is left unchanged.
 func TestForceOffDoesNotWaitForTheGracePeriod(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	for _, resetType := range []string{"ForceRestart", "ForceOff"} {
 		p.WaitPower(t, Admin, "cp2.stubborn", "On")
-		before := vmiUID(t, client, "cp2", "stubborn")
+		before := simcluster.VMIUID(t, client, "cp2", "stubborn")
 		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", resetType).Status)
 		if resetType == "ForceOff" {
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
 		} else {
-			poll.Until(t, func() bool {
+			harness.Eventually(t, func() bool {
 				vmi, err := client.KubevirtV1().VirtualMachineInstances("cp2").Get(t.Context(), "stubborn", metav1.GetOptions{})
 				return err == nil && vmi.UID != before
-			}, waitTimeout, 20*time.Millisecond)
+			})
 		}
 	}
 	require.EqualValues(t, 3600, *readVM(t, client, "cp2", "stubborn").Spec.Template.Spec.TerminationGracePeriodSeconds)
@@ -79,9 +67,9 @@ func TestPowerOnDuringShutdownBecomesATask(t *testing.T) {
 	forced := p.Reset(t, Admin, "cp2.stubborn", "ForceRestart") // the pending start may complete before the response
 	require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, forced.Status)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, monitor, nil).Status == http.StatusNoContent
-	}, waitTimeout, 10*time.Millisecond, "the task completes")
+	}, "the task completes")
 }
 
 func TestPowerOffCancelsAPendingStart(t *testing.T) {
@@ -99,7 +87,7 @@ func TestPowerOffCancelsAPendingStart(t *testing.T) {
 			require.Equal(t, "Cancelled", task["TaskState"])
 			p.Reset(t, Admin, "cp2.stubborn", "ForceOff")
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
-			require.Equal(t, virtv1.RunStrategyHalted, *readVM(t, virtClient(t, cluster), "cp2", "stubborn").Spec.RunStrategy)
+			require.Equal(t, virtv1.RunStrategyHalted, *readVM(t, simcluster.Virt(t, cluster), "cp2", "stubborn").Spec.RunStrategy)
 		})
 	}
 }
@@ -107,13 +95,13 @@ func TestPowerOffCancelsAPendingStart(t *testing.T) {
 func TestResetToTheCurrentStateChangesNothing(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	uid, generation := vmiUID(t, client, "cp1", "node-0"), readVM(t, client, "cp1", "node-0").Generation
+	uid, generation := simcluster.VMIUID(t, client, "cp1", "node-0"), readVM(t, client, "cp1", "node-0").Generation
 	for _, resetType := range []string{"On", "ForceOn"} {
 		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-0", resetType).Status)
 	}
-	require.Equal(t, uid, vmiUID(t, client, "cp1", "node-0"))
+	require.Equal(t, uid, simcluster.VMIUID(t, client, "cp1", "node-0"))
 	require.Equal(t, generation, readVM(t, client, "cp1", "node-0").Generation)
 	before := readVM(t, client, "cp1", "node-1").ResourceVersion
 	for _, resetType := range []string{"ForceOff", "GracefulShutdown"} {
@@ -126,7 +114,7 @@ func TestResetToTheCurrentStateChangesNothing(t *testing.T) {
 func TestTheRunStrategyStaysInItsField(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	for _, c := range []struct{ id, namespace, name string }{{"cp2.bare", "cp2", "bare"}, {"cp1.node-1", "cp1", "node-1"}} {
 		legacy := readVM(t, client, c.namespace, c.name).Spec.Running != nil
 		for _, step := range []struct{ resetType, state string }{
@@ -146,7 +134,7 @@ func TestTheRunStrategyStaysInItsField(t *testing.T) {
 func TestResetsPreserveTheRunStrategy(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	p.Stop()
 	wanted := map[string]virtv1.VirtualMachineRunStrategy{"node-1": virtv1.RunStrategyManual, "node-2": virtv1.RunStrategyRerunOnFailure}
 	for name, strategy := range wanted {
@@ -211,7 +199,7 @@ func TestReadsShowWritesDespiteLaggingWatches(t *testing.T) {
 				state := p.Power(t, Admin, id)
 				require.Contains(t, []string{step.during, step.after}, state)
 				return state == step.after
-			}, waitTimeout, 10*time.Millisecond)
+			}, harness.Timeout, 10*time.Millisecond)
 		}
 	}
 }
@@ -221,7 +209,7 @@ func TestConsecutiveResetsWorkDespiteLaggingWatches(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.WaitPower(t, Admin, "cp1.node-0", "On")
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	cluster.Faults().Add(sim.Rule{Verb: "watch", WatchLag: 5 * time.Second})
 	for id, resets := range map[string][2]string{"node-0": {"ForceOff", "On"}, "node-1": {"On", "ForceOff"}} {
 		t.Run(resets[0]+" "+resets[1], func(t *testing.T) {
@@ -233,11 +221,11 @@ func TestConsecutiveResetsWorkDespiteLaggingWatches(t *testing.T) {
 				before = p.Power(t, Admin, "cp1."+id)
 			}
 			wantOn := map[string]bool{"On": true, "ForceOff": false}[resets[1]]
-			poll.Until(t, func() bool {
+			harness.Eventually(t, func() bool {
 				vm := readVM(t, client, "cp1", id)
 				return vm.Status.Ready == wantOn && vm.Status.Created == wantOn
-			}, waitTimeout, 50*time.Millisecond, "the last reset wins")
-			poll.Until(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wantOn }, waitTimeout, 50*time.Millisecond)
+			}, "the last reset wins")
+			harness.Eventually(t, func() bool { return (p.Power(t, Admin, "cp1."+id) == "On") == wantOn })
 		})
 	}
 }
@@ -250,17 +238,17 @@ func TestResetWithALostResponseIsNotAssumedToHaveFailed(t *testing.T) {
 	cluster.Faults().Add(sim.Rule{Resource: "virtualmachines/start", Verb: "update", DropAnswer: true, Times: 1})
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status)
-	client := virtClient(t, cluster)
-	poll.Until(t, func() bool {
+	client := simcluster.Virt(t, cluster)
+	harness.Eventually(t, func() bool {
 		vm := readVM(t, client, "cp1", "node-1")
 		return *vm.Spec.RunStrategy == virtv1.RunStrategyHalted && !vm.Status.Created
-	}, waitTimeout, 50*time.Millisecond)
+	})
 }
 
 func TestInvalidResetTypesAreRejected(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	before := readVM(t, client, "cp1", "node-1").ResourceVersion
 	const target = "/redfish/v1/Systems/cp1.node-1/Actions/ComputerSystem.Reset"
 	for name, body := range map[string]any{

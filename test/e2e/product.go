@@ -143,14 +143,7 @@ func (p *Product) Client() *http.Client { return p.http }
 // Do sends a request as the user; body is sent as JSON unless it is nil.
 func (p *Product) Do(t testing.TB, user auth.UserName, method, path string, body any) Response {
 	t.Helper()
-	a, err := p.try(t.Context(), user, method, path, body)
-	require.NoError(t, err)
-	return a
-}
-
-// try is like Do but returns transport errors.
-func (p *Product) try(ctx context.Context, user auth.UserName, method, path string, body any) (Response, error) {
-	return p.exchange(ctx, BasicHeader(user), method+" "+path, body)
+	return p.Send(t, BasicHeader(user), method+" "+path, body)
 }
 
 // BasicHeader returns the header that authenticates a test user.
@@ -161,13 +154,14 @@ func BasicHeader(user auth.UserName) http.Header {
 // Send sends a request such as "GET /redfish/v1/" with the given headers. A non-nil body is sent as JSON.
 func (p *Product) Send(t testing.TB, header http.Header, request string, body any) Response {
 	t.Helper()
-	a, err := p.exchange(t.Context(), header, request, body)
+	a, err := Client{URL: p.URL, HTTP: p.http}.Send(t.Context(), header, request, body)
 	require.NoError(t, err)
 	return a
 }
 
-func (p *Product) exchange(ctx context.Context, header http.Header, request string, body any) (Response, error) {
-	return Client{URL: p.URL, HTTP: p.http}.Send(ctx, header, request, body)
+// with returns a client that sends the headers.
+func (p *Product) with(header http.Header) harness.Client {
+	return harness.Client{URL: p.URL, Header: header, HTTP: p.http}
 }
 
 // Get reads a resource and requires status 200.
@@ -205,7 +199,6 @@ func (p *Product) Reset(t testing.TB, user auth.UserName, id, resetType string) 
 }
 
 const (
-	waitTimeout = harness.Timeout
 	// cacheWaitTimeout bounds a response's wait for the cache to reflect its write. It is long so that a wait that can
 	// never succeed hits requestDeadline and fails the test. Package kubevirt tests the defaults of both timeouts.
 	cacheWaitTimeout = time.Minute

@@ -15,6 +15,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -34,7 +35,7 @@ func TestLabRandomCopiesKeepTheVMUsable(t *testing.T) {
 	t.Parallel()
 	runCopyScenarios(t, 3, func(t *testing.T, _ int, m vmSpec) *copier {
 		s := NewSpace(t, ShippedRole)
-		return newCopier(t, s.serveTestVM(t, "node", m), s.admin)
+		return newCopier(t, s.serveTestVM(t, "node", m), s.cluster.Config)
 	})
 }
 
@@ -162,7 +163,7 @@ func (a *copyScenario) save() {
 // prepareSnapshot waits for imports, and stops a VM whose interface has another boot order than its template. KubeVirt
 // would combine that order with the template's disks, and refuse to restore duplicates.
 func (a *copyScenario) prepareSnapshot() {
-	eventually(a.T, "no import runs", func() bool { return !strings.Contains(a.cdSummary(a.T), "Starting") })
+	harness.Eventually(a.T, func() bool { return !strings.Contains(a.cdSummary(a.T), "Starting") }, "no import runs")
 	hasOrder := func(spec *virtv1.VirtualMachineInstanceSpec) bool {
 		return spec.Domain.Devices.Interfaces[0].BootOrder != nil
 	}
@@ -247,13 +248,13 @@ func (a *copyScenario) requireStart() {
 		response := a.Do(a.T, Admin, http.MethodPost, "/redfish/v1/Systems/"+a.id()+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
 		require.True(a.T, response.Status < http.StatusMultipleChoices || a.hasLostBootImage(), response.Text)
 	}
-	eventually(a.T, a.name+" starts", func() bool {
+	harness.Eventually(a.T, func() bool {
 		if a.hasLostBootImage() {
 			a.eject(a.T, a.id())
 			a.reset(a.T, "On")
 		}
 		return hasBooted(a.vmi(a.T))
-	})
+	}, a.name+" starts")
 	if !continuous {
 		a.requireEndsOnDisk(a.T)
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -24,7 +23,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -147,18 +147,15 @@ func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
 		t.Run(fmt.Sprint("scenario ", n), func(t *testing.T) {
 			t.Parallel()
 			release := []string{"1.9", "1.8"}[n%2]
-			cluster, err := sim.Start(t.Context(), sim.Options{
+			cluster := simcluster.Start(t, sim.Options{
 				Fleet: sim.DefaultFleet(), Delays: &sim.Delays{Shutdown: 100 * time.Millisecond}, KubeVirt: release, CDI: "1.65", Program: runImporter,
 			})
-			require.NoError(t, err)
-			t.Cleanup(cluster.Close)
-			serve := httptest.NewServer
+			serve := harness.Serve
 			if rng.IntN(2) == 0 {
-				serve = httptest.NewTLSServer // forces the built-in importer
+				serve = serveSelfSigned // forces the built-in importer
 			}
-			image := serve(http.HandlerFunc(serveLiveImage))
-			t.Cleanup(image.Close)
-			a := &mediaScenario{random: rng, cluster: cluster, virt: virtClient(t, cluster), image: image.URL}
+			image := serve(t, plainDownload(liveImage))
+			a := &mediaScenario{random: rng, cluster: cluster, virt: simcluster.Virt(t, cluster), image: image.URL}
 			a.CrashingProduct = StartCrashing(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
@@ -182,11 +179,11 @@ func (a *mediaScenario) run(release string) {
 	history := strings.Join(a.history, ", ")
 	var left []string
 	defer a.logPVCsOnFailure()
-	poll.Until(a.t, func() bool {
+	harness.Eventually(a.t, func() bool {
 		a.ensureRunning()
 		left = importObjects(a.t, a.cluster, "cp1")
 		return slices.Equal(objects, left)
-	}, waitTimeout, 20*time.Millisecond, "%v is left over after %s", &left, history)
+	}, "%v is left over after %s", &left, history)
 	require.LessOrEqual(a.t, a.countCDBoots(), a.cdOverrides, history)
 	a.eventually("the template is restored after "+history, func() bool {
 		after := readVM(a.t, a.virt, "cp1", "node-0")

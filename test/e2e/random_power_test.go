@@ -24,6 +24,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
@@ -86,10 +88,8 @@ func newPowerScenario(t *testing.T, name string, m vmSpec) *powerScenario {
 	vm.Namespace = "cp1"
 	fleet, err := sim.FleetOf(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}, withTypeMeta(vm))
 	require.NoError(t, err)
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: fleet, Delays: &sim.Delays{Launch: 30 * time.Millisecond, Shutdown: 100 * time.Millisecond}, Users: []sim.User{{Name: faultyUser, Token: faultyUser}}})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
-	a := &powerScenario{T: t, random: newRandom(t, uint64(len(name))), cluster: cluster, virt: virtClient(t, cluster), name: name, strategy: virtv1.RunStrategyAlways}
+	cluster := simcluster.Start(t, sim.Options{Fleet: fleet, Delays: &sim.Delays{Launch: 30 * time.Millisecond, Shutdown: 100 * time.Millisecond}, Users: []sim.User{{Name: faultyUser, Token: faultyUser}}})
+	a := &powerScenario{T: t, random: newRandom(t, uint64(len(name))), cluster: cluster, virt: simcluster.Virt(t, cluster), name: name, strategy: virtv1.RunStrategyAlways}
 	if m.strategy == virtv1.RunStrategyManual {
 		a.strategy = m.strategy
 	} else if requested := vm.Annotations[markers.RunStrategy]; requested != "" {
@@ -152,7 +152,7 @@ func (a *powerScenario) injectFault() {
 }
 
 func (a *powerScenario) reset(p *Product, resetType string) int {
-	resp, err := p.try(a.Context(), Admin, http.MethodPost, "/redfish/v1/Systems/cp1."+a.name+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
+	resp, err := p.with(BasicHeader(Admin)).Send(a.Context(), "POST /redfish/v1/Systems/cp1."+a.name+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
 	if err != nil {
 		return 0
 	}
@@ -312,7 +312,7 @@ func (a *powerScenario) checkVMICount(vmis *int, exact bool) {
 		*vmis = a.seen.count()
 		return
 	}
-	poll.Until(a, func() bool { return a.seen.count() == *vmis }, waitTimeout, 5*time.Millisecond, "expected %d VMIs:\n%s", *vmis, strings.Join(a.log, "\n"))
+	harness.Eventually(a, func() bool { return a.seen.count() == *vmis }, "expected %d VMIs:\n%s", *vmis, strings.Join(a.log, "\n"))
 }
 
 func (a *powerScenario) powerCycle() {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestReplicasShareTasksAndOverrides(t *testing.T) {
@@ -22,9 +23,9 @@ func TestReplicasShareTasksAndOverrides(t *testing.T) {
 	b.WaitPower(t, Admin, id, ShuttingDown)
 	pending := b.Reset(t, Admin, id, "On")
 	require.Equal(t, http.StatusAccepted, pending.Status, pending.Text)
-	eventually(t, "the other replica shows the pending start", func() bool {
+	harness.Eventually(t, func() bool {
 		return strings.Contains(a.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil).Text, "The power-on waits")
-	})
+	}, "the other replica shows the pending start")
 	monitor := pending.Header.Get("Location")
 	require.Equal(t, http.StatusAccepted, a.Do(t, Admin, http.MethodGet, monitor, nil).Status)
 	require.Equal(t, http.StatusNoContent, a.Reset(t, Admin, id, "ForceOff").Status)
@@ -36,10 +37,10 @@ func TestReplicasShareTasksAndOverrides(t *testing.T) {
 	boot := map[string]any{"BootSourceOverrideEnabled": "Once", "BootSourceOverrideTarget": "Pxe"}
 	patched := a.Do(t, Admin, http.MethodPatch, "/redfish/v1/Systems/cp1.node-1", map[string]any{"Boot": boot})
 	require.Equal(t, http.StatusOK, patched.Status, patched.Text)
-	eventually(t, "the other replica shows the override", func() bool {
+	harness.Eventually(t, func() bool {
 		shown := b.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Boot"].(map[string]any)
 		return shown["BootSourceOverrideEnabled"] == "Once" && shown["BootSourceOverrideTarget"] == "Pxe"
-	})
+	}, "the other replica shows the override")
 }
 
 func TestIfMatchIsCheckedAgainstTheLiveState(t *testing.T) {
@@ -49,9 +50,7 @@ func TestIfMatchIsCheckedAgainstTheLiveState(t *testing.T) {
 	cluster.Faults().Add(sim.Rule{User: "lagging", WatchLag: time.Hour})
 	b := Start(t, Config{Cluster: cluster.RESTConfigFor("lagging"), Chassis: Chassis(), Users: a.users})
 	setTag := func(p *Product, tag, etag string) Response {
-		r := &http.Request{Header: http.Header{"If-Match": {etag}}}
-		r.SetBasicAuth(string(Admin), Password)
-		return p.Send(t, r.Header, "PATCH /redfish/v1/Systems/cp1.node-1", map[string]any{"AssetTag": tag})
+		return p.with(BasicHeader(Admin)).With(http.Header{"If-Match": {etag}}).Do(t, "PATCH /redfish/v1/Systems/cp1.node-1", map[string]any{"AssetTag": tag})
 	}
 	a.Quiet(t)
 	first := setTag(b, "first", "*").Header.Get("ETag")

@@ -16,7 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -71,9 +72,7 @@ func TestMissingPermissionIs501WithoutRetryAfter(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			cluster, err := sim.Start(t.Context(), sim.Options{Fleet: OddFleet(t)})
-			require.NoError(t, err)
-			t.Cleanup(cluster.Close)
+			cluster := simcluster.Start(t, sim.Options{Fleet: OddFleet(t)})
 			cluster.Faults().Add(tc.rule)
 			p := Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)}})
 			resp := p.Do(t, Admin, tc.method, "/redfish/v1/Systems/cp1.node-0"+tc.path, tc.body)
@@ -81,14 +80,6 @@ func TestMissingPermissionIs501WithoutRetryAfter(t *testing.T) {
 			require.Empty(t, resp.Header.Get("Retry-After"))
 			require.Contains(t, resp.Text, tc.permission)
 		})
-	}
-}
-
-// dropWatches ends the watches that are open. Call it until the server notices: they open after it has become ready, and
-// one that has just passed the fault rules is not open yet.
-func dropWatches(cluster *sim.Server) {
-	for _, resource := range []string{"virtualmachines", "virtualmachineinstances", "persistentvolumeclaims"} {
-		cluster.Faults().DropWatches(resource)
 	}
 }
 
@@ -101,15 +92,15 @@ func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-0")["Status"].(map[string]any)["Health"]
 	}
-	eventually(t, "the systems warn", func() bool {
-		dropWatches(cluster)
+	harness.Eventually(t, func() bool {
+		simcluster.DropWatches(cluster)
 		return health() == "Warning"
-	})
+	}, "the systems warn")
 	require.True(t, p.Backend.Ready())
 	require.Len(t, memberIDs(t, p, Admin, "/redfish/v1/Systems"), 12)
-	eventually(t, "the outage is logged", func() bool {
+	harness.Eventually(t, func() bool {
 		return len(p.Log.Records("Kubernetes API server is unreachable; serving reads from the cache")) > 0
-	})
+	}, "the outage is logged")
 	for _, collection := range []string{"Systems", "Chassis"} {
 		stopped := p.Get(t, Admin, "/redfish/v1/"+collection+"/cp1.node-1")
 		require.Contains(t, stopped, "PowerState")
@@ -121,12 +112,12 @@ func TestReadsContinueDuringAnAPIOutage(t *testing.T) {
 	require.Equal(t, http.StatusServiceUnavailable, p.Reset(t, Admin, "cp1.node-1", "ForceOff").Status, "the cached Off state may be stale")
 
 	remove()
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool { return health() == "OK" }, waitTimeout, 50*time.Millisecond)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool { return health() == "OK" })
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
-	}, waitTimeout, 50*time.Millisecond, "the cache catches up")
+	}, "the cache catches up")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp1.node-1", "On").Status)
 }
 
@@ -137,27 +128,27 @@ func TestWatchFailuresOfRemovedNamespacesAreForgotten(t *testing.T) {
 	health := func() any {
 		return p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["Status"].(map[string]any)["Health"]
 	}
-	eventually(t, "the systems warn", func() bool {
-		dropWatches(cluster)
+	harness.Eventually(t, func() bool {
+		simcluster.DropWatches(cluster)
 		return health() == "Warning"
-	})
+	}, "the systems warn")
 	p.Backend.Expose(auth.NewExposure(Chassis()[:1]))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.typed-off", nil).Status == http.StatusNotFound
-	}, waitTimeout, 50*time.Millisecond)
+	})
 	remove()
-	poll.Until(t, func() bool { return health() == "OK" }, waitTimeout, 50*time.Millisecond)
+	harness.Eventually(t, func() bool { return health() == "OK" })
 
 	p.Backend.Expose(auth.NewExposure(Chassis()))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems", nil).Body["Members@odata.count"] == 12.0
-	}, waitTimeout, 50*time.Millisecond, "the namespace is listed again")
+	}, "the namespace is listed again")
 }
 
 func TestPowerOffWinsARaceWithAPendingStart(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster).KubevirtV1()
+	client := simcluster.Virt(t, cluster).KubevirtV1()
 	vms := client.VirtualMachines("cp1")
 	_, err := vms.Patch(t.Context(), "node-0", types.MergePatchType, []byte(`{"spec":{"runStrategy":"Manual"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)
@@ -182,13 +173,13 @@ func TestExpiredWatchesRelist(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
 	p.Quiet(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	cluster.Faults().Expire("virtualmachines")
 	cluster.Faults().DropWatches("virtualmachines")
 	require.NoError(t, client.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp1.node-2", nil).Status == http.StatusNotFound
-	}, waitTimeout, 20*time.Millisecond)
+	})
 }
 
 func TestReadsAre503BeforeTheCacheSyncs(t *testing.T) {
@@ -210,7 +201,7 @@ func TestReadsAre503BeforeTheCacheSyncs(t *testing.T) {
 func TestVMIsNotServedUntilVMIsAreSynced(t *testing.T) {
 	t.Parallel()
 	p, cluster := Odd(t)
-	client := virtClient(t, cluster)
+	client := simcluster.Virt(t, cluster)
 	p.WaitPower(t, Admin, "cp2.stubborn", "On")
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown").Status)
 	require.Equal(t, http.StatusAccepted, p.Reset(t, Admin, "cp2.stubborn", "On").Status)
@@ -229,10 +220,10 @@ func TestVMIsNotServedUntilVMIsAreSynced(t *testing.T) {
 			require.Equal(t, http.StatusServiceUnavailable, second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil).Status)
 			require.Equal(t, before.Spec.RunStrategy, readVM(t, client, "cp2", "stubborn").Spec.RunStrategy)
 			remove()
-			poll.Until(t, func() bool {
+			harness.Eventually(t, func() bool {
 				resp := second.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/cp2.stubborn", nil)
 				return resp.Status == http.StatusOK && strings.Contains(resp.Text, "The power-on waits")
-			}, waitTimeout, 20*time.Millisecond)
+			})
 			require.Equal(t, before.Spec.RunStrategy, readVM(t, client, "cp2", "stubborn").Spec.RunStrategy)
 		})
 	}
@@ -264,6 +255,6 @@ func TestConflictIsRetriedWithoutAWatchEvent(t *testing.T) {
 	close(s.released)
 	p.waitCd(t, id, "Enabled")
 	p.WaitPower(t, Admin, id, "On")
-	client := virtClient(t, cluster)
-	eventually(t, "the override is cleared", func() bool { return !terminatesOnReboot(readVM(t, client, "cp1", "node-1")) })
+	client := simcluster.Virt(t, cluster)
+	harness.Eventually(t, func() bool { return !terminatesOnReboot(readVM(t, client, "cp1", "node-1")) }, "the override is cleared")
 }

@@ -15,6 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // copyFlows run on the simulator, with feature gates on and off, and on the lab.
@@ -46,7 +48,7 @@ func TestLabCopies(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := NewSpace(t, ShippedRole)
-			run(t, newCopier(t, s.serveTestVM(t, "node", portableVM()), s.admin))
+			run(t, newCopier(t, s.serveTestVM(t, "node", portableVM()), s.cluster.Config))
 		})
 	}
 }
@@ -75,7 +77,7 @@ func runRestoreWithOverride(t *testing.T, c *copier) {
 	install()
 	c.restore(t, snapshot)
 	require.Contains(t, c.overrideState(t), "Disabled None")
-	eventually(t, "the override is undone", func() bool { return c.bootOrders(t) == original })
+	harness.Eventually(t, func() bool { return c.bootOrders(t) == original }, "the override is undone")
 	require.Equal(t, c.original.ObjectMeta, c.vm(t).Spec.Template.ObjectMeta)
 	c.setOverride(t, "Once", "Pxe")
 	install()
@@ -158,7 +160,7 @@ func TestInstallerBootsOverADiskThatCameWithTheVM(t *testing.T) {
 			require.NoError(t, c.virt.KubevirtV1().VirtualMachines(c.namespace).Delete(t.Context(), c.name, orphan))
 			pvc, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), "node-root", metav1.GetOptions{})
 			require.NoError(t, err)
-			eventually(t, "timestamps can differ", func() bool { return time.Now().Unix() > pvc.CreationTimestamp.Unix() })
+			harness.Eventually(t, func() bool { return time.Now().Unix() > pvc.CreationTimestamp.Unix() }, "timestamps can differ")
 			c.create(t, "copy", manifest)
 		},
 	} {
@@ -198,7 +200,7 @@ func TestDiscChangeIsNoVolumeMigration(t *testing.T) {
 				for _, resetType := range resets {
 					c.reset(t, resetType)
 				}
-				eventually(t, "the VMI is replaced", func() bool { vmi := c.vmi(t); return vmi != nil && vmi.UID != old })
+				harness.Eventually(t, func() bool { vmi := c.vmi(t); return vmi != nil && vmi.UID != old }, "the VMI is replaced")
 				c.requireImageBoots(t, image)
 				require.Nil(t, c.vm(t).Status.VolumeUpdateState)
 			})
@@ -225,7 +227,7 @@ func TestRevertedOverrideAndMediumHaveConditions(t *testing.T) {
 func TestSampleVMCanBeRecreated(t *testing.T) {
 	t.Parallel()
 	p, cluster := startFastCluster(t, sim.Options{})
-	c := newCopier(t, &testVM{Product: p, namespace: "cp1", name: "node-0", virt: virtClient(t, cluster)}, cluster.RESTConfig())
+	c := newCopier(t, &testVM{Product: p, namespace: "cp1", name: "node-0", virt: simcluster.Virt(t, cluster)}, cluster.RESTConfig())
 	manifest := c.export(t, false)
 	c.delete(t)
 	c.create(t, c.name, manifest)
@@ -241,7 +243,7 @@ func TestWithheldMediumIsAttachedOnceTheVMIIsGone(t *testing.T) {
 	})
 	image := c.insertNew(t)
 	c.powerOff(t)
-	eventually(t, "the medium is attached", func() bool { return cdVolume(&c.vm(t).Spec.Template.Spec) != "" })
+	harness.Eventually(t, func() bool { return cdVolume(&c.vm(t).Spec.Template.Spec) != "" }, "the medium is attached")
 	c.startWithoutServer(t)
 	c.requireImageBoots(t, image)
 }
@@ -281,7 +283,7 @@ func TestMediaSuitTheVM(t *testing.T) {
 			insert := "/redfish/v1/Systems/" + c.id() + "/VirtualMedia/" + tc.device + "/Actions/VirtualMedia.InsertMedia"
 			a := c.Do(t, Admin, http.MethodPost, insert, map[string]any{"Image": c.image()})
 			require.Equal(t, http.StatusAccepted, a.Status, a.Text)
-			eventually(t, "the medium is attached", func() bool { return len(c.vm(t).Spec.Template.Spec.Volumes) > volumes })
+			harness.Eventually(t, func() bool { return len(c.vm(t).Spec.Template.Spec.Volumes) > volumes }, "the medium is attached")
 			require.True(t, tc.check(&c.vm(t).Spec.Template.Spec), c.vm(t).Spec.Template.Spec)
 		})
 	}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
@@ -16,7 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -179,7 +179,7 @@ func (v *reversalVM) set(t *testing.T, resource, property string, values ...any)
 // waitAttached returns a reverse that does nothing, so that it can be one of several steps.
 func (v *reversalVM) waitAttached(t *testing.T, device string) func() {
 	t.Helper()
-	poll.Until(t, func() bool { return v.read(t, "/VirtualMedia/"+device, "Status/State") == "Enabled" }, waitTimeout, 5*time.Millisecond)
+	harness.Eventually(t, func() bool { return v.read(t, "/VirtualMedia/"+device, "Status/State") == "Enabled" })
 	return func() {}
 }
 
@@ -215,14 +215,12 @@ func TestAChangeAndItsReverseRestoreTheTemplate(t *testing.T) {
 			if gates == nil {
 				tier.Full(t, "repeats every case with rebootPolicy and an empty tray")
 			}
-			cluster, err := sim.Start(t.Context(), sim.Options{Fleet: reversalFleet(t, gates == nil), Gates: gates, Delays: &sim.Delays{}})
-			require.NoError(t, err)
-			t.Cleanup(cluster.Close)
+			cluster := simcluster.Start(t, sim.Options{Fleet: reversalFleet(t, gates == nil), Gates: gates, Delays: &sim.Delays{}})
 			p := Start(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
 				Users: []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
 			})
-			virt, image := virtClient(t, cluster), serveImages(t).URL+"/a.iso"
+			virt, image := simcluster.Virt(t, cluster), serveImages(t).URL+"/a.iso"
 			for _, start := range testedDomains() {
 				for setting, change := range writableSettings {
 					t.Run(start+"/"+setting, func(t *testing.T) {
@@ -237,16 +235,16 @@ func TestAChangeAndItsReverseRestoreTheTemplate(t *testing.T) {
 func requireReversible(t *testing.T, v *reversalVM, change reversible) {
 	t.Helper()
 	// The memory is unknown until the preference has been applied, and so is the firmware.
-	poll.Until(t, func() bool { return v.read(t, "", "MemorySummary/TotalSystemMemoryGiB") != nil }, waitTimeout, 5*time.Millisecond)
+	harness.Eventually(t, func() bool { return v.read(t, "", "MemorySummary/TotalSystemMemoryGiB") != nil })
 	original := v.vm(t)
 	change(t, v)()
 	if original.Spec.Preference != nil {
 		// The firmware must read back at once, and only the expanded spec tells what a preference selects. So an equivalent
 		// bootloader stays until that spec has caught up, and the next request for a boot setting removes it.
-		poll.Until(t, func() bool {
+		harness.Eventually(t, func() bool {
 			v.setOverride(t, "Disabled", "None")
 			return !strings.Contains(v.vm(t).Annotations[markers.Boot], "firmware")
-		}, waitTimeout, 5*time.Millisecond)
+		})
 	}
 	restored := v.vm(t)
 	require.NotContains(t, restored.Annotations, markers.Indicator)

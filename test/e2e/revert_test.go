@@ -20,6 +20,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // revertEnv counts the writes of a server whose changes another controller reverts.
@@ -95,10 +97,10 @@ var revertScenarios = map[string]func(t *testing.T, r *revertEnv){
 		s := serveImages(t)
 		r.insert(t, "cp1."+r.name, s.URL+"/slow/a.iso")
 		var pinned string
-		eventually(t, "the media annotation is set", func() bool {
+		harness.Eventually(t, func() bool {
 			pinned = readVM(t, r.virt, "cp1", r.name).Annotations[markers.MediaCd]
 			return pinned != ""
-		})
+		}, "the media annotation is set")
 		close(s.released)
 		r.waitCd(t, "cp1."+r.name, "Enabled")
 		r.startReverting(t, func(vm *virtv1.VirtualMachine) bool { return withAnnotation(vm, markers.MediaCd, pinned) })
@@ -133,7 +135,7 @@ var revertScenarios = map[string]func(t *testing.T, r *revertEnv){
 			vm.Spec.Template = b.original.DeepCopy()
 			return changed
 		})
-		eventually(t, "the override is reverted", func() bool { return r.reverts.Load() > 0 })
+		harness.Eventually(t, func() bool { return r.reverts.Load() > 0 }, "the override is reverted")
 		b.triggerGuest(t, "shutdown")
 	},
 	"another replica lags behind": func(t *testing.T, r *revertEnv) {
@@ -211,10 +213,10 @@ func TestRevertedWritesBackOff(t *testing.T) {
 			t.Parallel()
 			r := &revertEnv{name: "node-1"}
 			r.Product, r.cluster = startFastCluster(t, sim.Options{}, r.countWrites)
-			r.virt = virtClient(t, r.cluster)
+			r.virt = simcluster.Virt(t, r.cluster)
 			setUp(t, r)
-			eventually(t, "a change is reverted", func() bool { return r.reverts.Load() > 0 })
-			require.Never(t, func() bool { return r.writes.Load() > 12 }, 5*time.Second, 10*time.Millisecond, "too many writes")
+			harness.Eventually(t, func() bool { return r.reverts.Load() > 0 }, "a change is reverted")
+			harness.Consistently(t, 5*time.Second, func() bool { return r.writes.Load() <= 12 }, "too many writes")
 			t.Log(fmt.Sprint(r.writes.Load(), " writes, undone ", r.reverts.Load()))
 		})
 	}
@@ -238,7 +240,7 @@ func (u revertingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 func (b *testVM) waitVMI() {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(waitTimeout); time.Now().Before(deadline); <-tick.C {
+	for deadline := time.Now().Add(harness.Timeout); time.Now().Before(deadline); <-tick.C {
 		vmi, err := b.virt.KubevirtV1().VirtualMachineInstances(b.namespace).Get(context.Background(), b.name, metav1.GetOptions{})
 		if err == nil && vmi.DeletionTimestamp == nil {
 			return

@@ -16,6 +16,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
@@ -29,9 +31,7 @@ const (
 // startReplicas starts servers that share sessions and accounts through one simulator.
 func startReplicas(t *testing.T, count int) ([]*Product, Config) {
 	t.Helper()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet()})
 	client, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})
@@ -130,7 +130,7 @@ func TestSessionsAreValidOnAllReplicasAndOverARestart(t *testing.T) {
 	require.Equal(t, http.StatusOK, s.status(t, restarted, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusNoContent, restarted.Send(t, s.header(), "DELETE "+s.uri, nil).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, restarted, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
+	harness.Eventually(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized })
 }
 
 func TestConcurrentLoginsAndLogouts(t *testing.T) {
@@ -160,7 +160,7 @@ func TestConcurrentLoginsAndLogouts(t *testing.T) {
 	}
 	clients.Wait()
 	for _, p := range both {
-		eventually(t, "no session is left", func() bool { return len(p.Get(t, Admin, sessionsURI)["Members"].([]any)) == 0 })
+		harness.Eventually(t, func() bool { return len(p.Get(t, Admin, sessionsURI)["Members"].([]any)) == 0 }, "no session is left")
 	}
 }
 
@@ -170,12 +170,12 @@ func TestAChangedPasswordEndsSessionsOnAllReplicas(t *testing.T) {
 	a, b := both[0], both[1]
 	created := a.Do(t, Admin, http.MethodPost, accountsURI, map[string]string{"UserName": "made", "Password": "pw-A-long", "RoleId": "Operator"})
 	require.Equal(t, http.StatusCreated, created.Status, created.Text)
-	poll.Until(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK }, waitTimeout, time.Millisecond)
+	harness.Eventually(t, func() bool { return b.Do(t, Admin, http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK })
 	s := logIn(t, b, "made", "pw-A-long")
 	require.Equal(t, http.StatusOK, s.status(t, a, "/redfish/v1/Systems"))
 	require.Equal(t, http.StatusOK, b.Do(t, Admin, http.MethodPatch, accountsURI+"/made", map[string]string{"Password": "pw-B-long"}).Status)
 	require.Equal(t, http.StatusUnauthorized, s.status(t, b, "/redfish/v1/Systems"))
-	poll.Until(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized }, waitTimeout, time.Millisecond)
+	harness.Eventually(t, func() bool { return s.status(t, a, "/redfish/v1/Systems") == http.StatusUnauthorized })
 	logIn(t, b, "made", "pw-B-long")
 }
 
@@ -259,7 +259,7 @@ func TestLaggingReplicaDisablesAnAccountForGood(t *testing.T) {
 		return a.Do(t, Admin, http.MethodGet, session.Get("Location"), nil).Status == http.StatusNotFound &&
 			a.Do(t, Admin, http.MethodGet, subscription.Get("Location"), nil).Status == http.StatusNotFound &&
 			a.Do(t, "made", http.MethodGet, accountsURI+"/made", nil).Status == http.StatusOK
-	}, waitTimeout, 100*time.Millisecond)
+	}, harness.Timeout, 100*time.Millisecond)
 	require.Equal(t, http.StatusUnauthorized, a.Send(t, http.Header{"X-Auth-Token": session["X-Auth-Token"]}, "GET "+sessionsURI, nil).Status)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // Each request would be a no-op or a rejection for the VM that the cache has.
@@ -24,7 +25,7 @@ func TestSystemPatchIsDecidedOnTheLiveVM(t *testing.T) {
 	}
 	edit(`{"op":"add","path":"` + domain + `/devices/interfaces/0/bootOrder","value":2}`)
 	order := func() []any { return b.system(t)["Boot"].(map[string]any)["BootOrder"].([]any) }
-	eventually(t, "the NIC is a boot option", func() bool { return len(order()) == 2 })
+	harness.Eventually(t, func() bool { return len(order()) == 2 }, "the NIC is a boot option")
 	disk, nic := order()[0], order()[1]
 	b.cluster.Faults().Add(sim.Rule{Verb: "watch", WatchLag: time.Hour})
 

@@ -11,14 +11,13 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // startDefaultCluster starts a server and a simulator with the default fleet.
 func startDefaultCluster(t testing.TB, change ...func(*Config)) (*Product, *sim.Server) {
 	t.Helper()
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet()})
 	c := Config{
 		Cluster: cluster.RESTConfig(),
 		Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
@@ -188,7 +187,7 @@ func TestResetTakesOneWriteAndGETOnlyConfirmsOff(t *testing.T) {
 	t.Parallel()
 	var log callLog
 	p, cluster := startDefaultCluster(t, func(c *Config) { c.Wrap = log.wrap })
-	b := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: virtClient(t, cluster)}
+	b := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: simcluster.Virt(t, cluster)}
 	require.Greater(t, readAll(t, p), 100)
 	resets := func(resetType string, want int) {
 		t.Helper()

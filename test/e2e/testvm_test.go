@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -26,6 +24,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // waitingInstaller writes the disk and waits. The test makes it reboot or power off, so no result depends on a timer.
@@ -170,14 +170,14 @@ func (b *testVM) bootHistory(t testing.TB) string {
 
 func (b *testVM) waitBootHistory(t *testing.T, want string) {
 	t.Helper()
-	eventually(t, want+" after "+b.bootHistory(t), func() bool { return len(b.bootHistory(t)) >= len(want) })
+	harness.Eventually(t, func() bool { return len(b.bootHistory(t)) >= len(want) }, want+" after "+b.bootHistory(t))
 	require.Equal(t, want, b.bootHistory(t))
 }
 
 // waitTemplateRestored waits for the override to be cleared and requires the original template.
 func (b *testVM) waitTemplateRestored(t *testing.T) {
 	t.Helper()
-	eventually(t, "the override is cleared: "+b.bootOrders(t), func() bool { return b.vm(t).Annotations[markers.Boot] == "" })
+	harness.Eventually(t, func() bool { return b.vm(t).Annotations[markers.Boot] == "" }, "the override is cleared: "+b.bootOrders(t))
 	require.Equal(t, b.original, *b.vm(t).Spec.Template)
 }
 
@@ -202,7 +202,7 @@ func serveTestVM(t *testing.T, opts sim.Options, m vmSpec) (b *testVM, restart f
 // waitCapabilities waits for the server's startup API requests to finish.
 func (p *Product) waitCapabilities(t *testing.T) {
 	t.Helper()
-	eventually(t, "KubeVirt capabilities are detected", func() bool { return strings.Contains(p.Log.String(), "detected KubeVirt capabilities") })
+	harness.Eventually(t, func() bool { return strings.Contains(p.Log.String(), "detected KubeVirt capabilities") }, "KubeVirt capabilities are detected")
 	p.Quiet(t)
 }
 
@@ -219,12 +219,10 @@ func newTestVM(t *testing.T, opts sim.Options, m vmSpec) (*testVM, *sim.Server) 
 	fleet, err := sim.FleetOf(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}, withTypeMeta(vm))
 	require.NoError(t, err)
 	opts.Fleet, opts.Delays = fleet, &sim.Delays{}
-	cluster, err := sim.Start(t.Context(), opts)
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster := simcluster.Start(t, opts)
 	kube, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	b := &testVM{namespace: "cp1", name: "node", virt: virtClient(t, cluster), kube: kube}
+	b := &testVM{namespace: "cp1", name: "node", virt: simcluster.Virt(t, cluster), kube: kube}
 	b.original = *b.vm(t).Spec.Template
 	return b, cluster
 }
@@ -254,18 +252,15 @@ func (b *testVM) revertPatch(t *testing.T) []byte {
 
 func (b *testVM) waitRestartRequired(t *testing.T, want bool) {
 	t.Helper()
-	eventually(t, fmt.Sprintf("RestartRequired becomes %v", want), func() bool {
+	harness.Eventually(t, func() bool {
 		return b.system(t)["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["RestartRequired"] == want
-	})
+	}, fmt.Sprintf("RestartRequired becomes %v", want))
 }
 
 // insertImage inserts an image into the virtual CD and waits for the import.
 func (b *testVM) insertImage(t *testing.T, content string) {
 	t.Helper()
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT "+content+"\n"+strings.Repeat("\x00", 64<<10)))
-	}))
-	t.Cleanup(s.Close)
+	s := harness.Serve(t, guestImage(content))
 	a := b.insert(t, b.id(), s.URL+"/a.iso")
 	require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
 	b.waitCd(t, b.id(), "Enabled")

@@ -14,6 +14,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
 
 // redfishEvents returns the server's Events on a VM, oldest first. It selects them as kubectl describe does.
@@ -36,7 +38,7 @@ func redfishEvents(t *testing.T, kube kubernetes.Interface, virt kubevirtclient.
 func requireLogNamesNoUser(t *testing.T, p *Product, id string) {
 	t.Helper()
 	log := "/redfish/v1/Systems/" + id + "/LogServices/Events"
-	eventually(t, "the log has the start", func() bool { return slices.Contains(messageIDs(logEntries(t, p, Admin, log)), "SuccessfulCreate") })
+	harness.Eventually(t, func() bool { return slices.Contains(messageIDs(logEntries(t, p, Admin, log)), "SuccessfulCreate") }, "the log has the start")
 	require.NotContains(t, fmt.Sprint(logEntries(t, p, Admin, log)), `User "`)
 }
 
@@ -57,9 +59,9 @@ func TestEachChangeCreatesAnEventWithItsUser(t *testing.T) {
 	require.Equal(t, http.StatusNoContent, p.Reset(t, Operator, id, "On").Status)
 	requireLogNamesNoUser(t, p, id)
 	recorded := func() []string {
-		return redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1")
+		return redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), simcluster.Virt(t, cluster), "cp1", "node-1")
 	}
-	eventually(t, "the Events are created", func() bool { return len(recorded()) >= len(want)+3 }) // a shutdown waits only briefly
+	harness.Eventually(t, func() bool { return len(recorded()) >= len(want)+3 }, "the Events are created") // a shutdown waits only briefly
 	p.Stop()
 	got := recorded()
 	require.Len(t, got, len(want)+3)
@@ -78,5 +80,5 @@ func TestSlowEventsDelayNoRequestAndAreFlushedAtShutdown(t *testing.T) {
 	}
 	time.AfterFunc(100*time.Millisecond, release)
 	p.Stop()
-	require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), virtClient(t, cluster), "cp1", "node-1"), changes)
+	require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), simcluster.Virt(t, cluster), "cp1", "node-1"), changes)
 }

@@ -1,15 +1,14 @@
-package e2e
+package process
 
 import (
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestKubeconfigOutReplacesOnlyTheFileOfASimulatorAndOnlyAfterAStart(t *testing.T) {
@@ -20,18 +19,18 @@ func TestKubeconfigOutReplacesOnlyTheFileOfASimulatorAndOnlyAfterAStart(t *testi
 		require.NoError(t, err)
 		return string(content)
 	}
-	serve := func(address string) *Process {
-		return Run(t, nil, "serve", "--simulate", "--listen", address, "--metrics-listen", "127.0.0.1:0", "--kubeconfig-out", path)
+	serve := func(address string) *harness.Process {
+		return harness.Product(t).Start(t, nil, "serve", "--simulate", "--listen", address, "--metrics-listen", "127.0.0.1:0", "--kubeconfig-out", path)
 	}
-	simulate := func() *Process {
-		return Run(t, nil, "simulate", "--listen", "127.0.0.1:0", "--kubeconfig-out", path)
+	simulate := func() *harness.Process {
+		return harness.Product(t).Start(t, nil, "simulate", "--listen", "127.0.0.1:0", "--kubeconfig-out", path)
 	}
-	waitStarted := func(p *Process) {
-		poll.Until(t, func() bool { return strings.Contains(p.Out.String(), "kubectl --kubeconfig") }, waitTimeout, 10*time.Millisecond)
+	waitStarted := func(p *harness.Process) {
+		waitForOutput(t, p.Out, "kubectl --kubeconfig")
 	}
 
 	writeFile(t, path, "") // as mktemp leaves it
-	address := FreeAddress(t)
+	address := harness.FreeAddress(t)
 	waitStarted(serve(address))
 	first := read()
 	require.Contains(t, first, "server: https://127.0.0.1:")
@@ -47,7 +46,7 @@ func TestKubeconfigOutReplacesOnlyTheFileOfASimulatorAndOnlyAfterAStart(t *testi
 	merged := strings.Replace(first, "clusters:\n", "clusters:\n- {name: production, cluster: {server: 'https://127.0.0.1:1'}}\n", 1)
 	for _, content := range []string{"my notes\n", "# my notes\n", strings.ReplaceAll(first, "simulator", "production"), merged} {
 		writeFile(t, path, content)
-		for _, p := range []*Process{simulate(), serve("127.0.0.1:0")} {
+		for _, p := range []*harness.Process{simulate(), serve("127.0.0.1:0")} {
 			require.Equal(t, 2, p.Exit(t))
 			require.Contains(t, p.Log.String(), "--kubeconfig-out: "+path+" exists and is not a kubeconfig of the simulator")
 			require.Equal(t, content, read())

@@ -1,16 +1,13 @@
-package e2e
+package process
 
 import (
 	"net/http"
-	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestReloadNeverWidensAccessOrTakesAnOversizedFile(t *testing.T) {
@@ -19,26 +16,24 @@ func TestReloadNeverWidensAccessOrTakesAnOversizedFile(t *testing.T) {
 	selecting := func(names string) string {
 		return "chassis: [{name: cp1, namespace: cp1, vm_selector: {names: [" + names + "]}}]\n" + user
 	}
-	_, kubeconfig := startOddCluster(t)
-	path := filepath.Join(t.TempDir(), "config.yaml")
-	writeFile(t, path, selecting("node-0")+"datavolume: {sources: {}}\n")
-	p, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
-	waitForOutput(t, p.Log, "datavolume.sources (line 3): is empty")
+	c := startCluster(t, selecting("node-0")+"datavolume: {sources: {}}\n")
+	s := c.serve(t)
+	waitForOutput(t, s.Log, "datavolume.sources (line 3): is empty")
 
 	for limit, content := range map[string]string{
 		"limit of 4 MiB": selecting("") + strings.Repeat("#", 4<<20),
 		"limit of 200000 YAML nodes": user + "chassis:\n- &c {name: cp1, namespace: a, vm_selector: {names: [" +
 			strings.Repeat("a,", 3000) + "]}}\n" + strings.Repeat("- *c\n", 3000),
 	} {
-		writeFile(t, path, content)
-		waitForOutput(t, p.Log, limit)
-		require.Equal(t, http.StatusOK, e.Status(t, vm, "a", "password-A"))
+		writeFile(t, c.config, content)
+		waitForOutput(t, s.Log, limit)
+		login(s, "a", "password-A").Get(t, vm)
 	}
 
-	writeFile(t, path, selecting(""))
-	waitForOutput(t, p.Log, "is empty, so the chassis has no VMs")
-	poll.Until(t, func() bool { return e.Status(t, vm, "a", "password-A") == http.StatusNotFound }, waitTimeout, 50*time.Millisecond)
-	require.Equal(t, 0, p.Terminate(t))
+	writeFile(t, c.config, selecting(""))
+	waitForOutput(t, s.Log, "is empty, so the chassis has no VMs")
+	harness.Eventually(t, func() bool { return login(s, "a", "password-A").Do(t, "GET "+vm, nil).Status == http.StatusNotFound })
+	require.Equal(t, 0, s.Terminate(t))
 }
 
 // The API server answers in the end, so the requests would succeed without the configured limits.
@@ -52,13 +47,11 @@ func TestConfiguredTimeoutsLimitAPIRequests(t *testing.T) {
 		},
 	} {
 		t.Run(key, func(t *testing.T) {
-			cluster, kubeconfig := startOddCluster(t)
-			path := filepath.Join(t.TempDir(), "config.yaml")
-			writeFile(t, path, configYAML("password-A")+key)
-			_, e := Serving(t, nil, "--config", path, "--kubeconfig", kubeconfig)
-			require.NoError(t, cluster.Faults().Inject(test.fault+" latency=6s"))
-			status, body := e.Do(t, url.UserPassword("operator1", "password-A"), test.request, test.body)
-			require.Equal(t, http.StatusServiceUnavailable, status, body)
+			c := startCluster(t, configYAML("password-A")+key)
+			s := c.serve(t)
+			require.NoError(t, c.Faults().Inject(test.fault+" latency=6s"))
+			response := operator(s).Do(t, test.request, harness.Raw(test.body))
+			require.Equal(t, http.StatusServiceUnavailable, response.Status, response.Text)
 		})
 	}
 }

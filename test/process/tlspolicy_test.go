@@ -1,17 +1,17 @@
-package e2e
+package process
 
 import (
 	"crypto/tls"
 	"fmt"
 	"net/http"
-	"net/url"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/console"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
@@ -21,20 +21,11 @@ const (
 	chacha20 = tls.TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256
 )
 
-// simulatorFlags starts a simulated cluster, and returns the flags of serve for it. The configuration ends with more.
-func simulatorFlags(t *testing.T, more string) []string {
-	t.Helper()
-	_, kubeconfig := startOddCluster(t)
-	file := filepath.Join(t.TempDir(), "config.yaml")
-	writeFile(t, file, configYAML("password-A")+more+"\n")
-	return []string{"--config", file, "--kubeconfig", kubeconfig}
-}
-
 // acceptsSuite reports whether a TLS 1.2 handshake succeeds.
-func (e Endpoint) acceptsSuite(t *testing.T, suite uint16) bool {
+func acceptsSuite(t *testing.T, s harness.Server, suite uint16) bool {
 	t.Helper()
 	dialer := tls.Dialer{Config: &tls.Config{InsecureSkipVerify: true, MaxVersion: tls.VersionTLS12, CipherSuites: []uint16{suite}}}
-	conn, err := dialer.DialContext(t.Context(), "tcp", strings.TrimPrefix(e.URL, "https://"))
+	conn, err := dialer.DialContext(t.Context(), "tcp", strings.TrimPrefix(s.URL, "https://"))
 	if err != nil {
 		require.ErrorContains(t, err, "remote error: tls:")
 		return false
@@ -45,8 +36,7 @@ func (e Endpoint) acceptsSuite(t *testing.T, suite uint16) bool {
 
 func TestTLSVersionAndSuitesFollowTheConfiguration(t *testing.T) {
 	t.Parallel()
-	caFile := filepath.Join(t.TempDir(), "ca.crt")
-	writeFile(t, caFile, string(pki.NewAuthority(t).PEM()))
+	caFile := harness.File(t, string(pki.NewAuthority(t).PEM()))
 	suites := fmt.Sprintf("cipher_suites: [%s, %s]", tls.CipherSuiteName(aes128), tls.CipherSuiteName(chacha20))
 	tests := map[string]struct {
 		keys     string
@@ -58,10 +48,10 @@ func TestTLSVersionAndSuitesFollowTheConfiguration(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			_, e := Serving(t, nil, simulatorFlags(t, "server: {tls: {"+test.keys+"}}")...)
-			require.Equal(t, http.StatusOK, e.Status(t, "/Systems", Operator, "password-A"))
+			s := startCluster(t, configYAML("password-A")+"server: {tls: {"+test.keys+"}}").serve(t)
+			operator(s).Get(t, "/Systems")
 			for suite, accepted := range test.accepted {
-				require.Equal(t, accepted, e.acceptsSuite(t, suite), tls.CipherSuiteName(suite))
+				require.Equal(t, accepted, acceptsSuite(t, s, suite), tls.CipherSuiteName(suite))
 			}
 		})
 	}
@@ -70,8 +60,8 @@ func TestTLSVersionAndSuitesFollowTheConfiguration(t *testing.T) {
 func TestUnusableTLSSettingsStopTheStart(t *testing.T) {
 	t.Parallel()
 	serve := func(suite string) []string {
-		flags := simulatorFlags(t, "server: {tls: {cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, "+suite+"]}}")
-		return append([]string{"serve", "--listen", FreeAddress(t), "--metrics-listen", FreeAddress(t)}, flags...)
+		c := startCluster(t, configYAML("password-A")+"server: {tls: {cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, "+suite+"]}}")
+		return c.serveArgs(t)
 	}
 	tests := map[string]struct {
 		godebug string
@@ -86,7 +76,7 @@ func TestUnusableTLSSettingsStopTheStart(t *testing.T) {
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
-			p := Run(t, []string{"GODEBUG=" + test.godebug}, test.args...)
+			p := harness.Product(t).Start(t, []string{"GODEBUG=" + test.godebug}, test.args...)
 			require.NotZero(t, p.Exit(t))
 			require.Contains(t, p.Log.String(), test.want)
 		})
@@ -97,24 +87,18 @@ func TestUnusableTLSSettingsStopTheStart(t *testing.T) {
 func TestServerWorksInFIPSMode(t *testing.T) {
 	t.Parallel()
 	const system = "cp1.node-1"
-	p, e := Serving(t, []string{"GODEBUG=fips140=on"}, simulatorFlags(t, "console: {enabled: true}")...)
-	eventually(t, "the log shows the mode", func() bool { return strings.Contains(p.Log.String(), `"fips":true`) })
-	require.True(t, e.acceptsSuite(t, aes128))
-	require.False(t, e.acceptsSuite(t, chacha20))
-	require.False(t, e.acceptsSuite(t, tls.TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA))
-	require.Equal(t, http.StatusUnauthorized, e.Status(t, "/Systems/"+system, Operator, "wrong"))
-	require.Equal(t, http.StatusOK, e.Status(t, "/Systems/"+system, Operator, "password-A"))
+	s := startCluster(t, configYAML("password-A")+"console: {enabled: true}").serve(t, "GODEBUG=fips140=on")
+	waitForOutput(t, s.Log, `"fips":true`)
+	require.True(t, acceptsSuite(t, s, aes128))
+	require.False(t, acceptsSuite(t, s, chacha20))
+	require.False(t, acceptsSuite(t, s, tls.TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA))
+	require.Equal(t, http.StatusUnauthorized, login(s, "operator1", "wrong").Do(t, "GET /Systems/"+system, nil).Status)
+	operator(s).Get(t, "/Systems/"+system)
 
-	body := strings.NewReader(`{"UserName":"operator1","Password":"password-A"}`)
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, e.URL+"/redfish/v1/SessionService/Sessions", body)
-	require.NoError(t, err)
-	r.Header.Set("Content-Type", "application/json")
-	opened, err := insecureClient.Do(r)
-	require.NoError(t, err)
-	require.NoError(t, opened.Body.Close())
-	serial, status := dialConsole(t, e.URL, system, redfish.SerialConsole, http.Header{"X-Auth-Token": opened.Header["X-Auth-Token"]})
+	opened := s.Must(t, "POST /redfish/v1/SessionService/Sessions", harness.Raw(`{"UserName":"operator1","Password":"password-A"}`))
+	serial, status := console.Dial(t, s.URL, system, redfish.SerialConsole, http.Header{"X-Auth-Token": opened.Header["X-Auth-Token"]})
 	require.Equal(t, http.StatusSwitchingProtocols, status)
-	status, _ = e.Do(t, url.UserPassword("operator1", "password-A"), "POST /Systems/"+system+"/Actions/ComputerSystem.Reset", `{"ResetType":"On"}`)
-	require.Equal(t, http.StatusNoContent, status)
-	readUntil(t, serial, "firmware")
+	reset := operator(s).Do(t, "POST /Systems/"+system+"/Actions/ComputerSystem.Reset", harness.Raw(`{"ResetType":"On"}`))
+	require.Equal(t, http.StatusNoContent, reset.Status)
+	console.ReadUntil(t, serial, "firmware")
 }

@@ -1,7 +1,6 @@
-package e2e
+package process
 
 import (
-	"bytes"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -9,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,7 +15,8 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -49,18 +48,17 @@ type lintResult struct {
 
 func runLint(t *testing.T, kubeconfig string, args ...string) lintResult {
 	t.Helper()
-	p := Run(t, nil, append([]string{"lint", "--kubeconfig", kubeconfig}, args...)...)
+	p := harness.Product(t).Start(t, nil, append([]string{"lint", "--kubeconfig", kubeconfig}, args...)...)
 	return lintResult{p.Exit(t), p.Out.String(), p.Log.String()}
 }
 
 // lint is silent for a correct control plane, exits with 3 for the recipes' gaps, and exits with 1 if it cannot check.
 func TestLintOnTheSimulator(t *testing.T) {
 	t.Parallel()
-	dir := t.TempDir()
-	fleet, kubeconfig := filepath.Join(dir, "fleet.yaml"), filepath.Join(dir, "kubeconfig")
-	writeFile(t, fleet, policyFleet(t))
-	simulator := Run(t, nil, "simulate", "--listen", FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
-	poll.Until(t, func() bool { return strings.Contains(simulator.Out.String(), "serves at") }, waitTimeout, 10*time.Millisecond)
+	fleet := harness.File(t, policyFleet(t))
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	simulator := harness.Product(t).Start(t, nil, "simulate", "--listen", harness.FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
+	waitForOutput(t, simulator.Out, "serves at")
 
 	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "-n", "prod"))
 	require.Equal(t, lintResult{}, runLint(t, kubeconfig, "--selector", "vcp-cluster=prod", "--boot-mode", "UEFISecureBoot"))
@@ -105,14 +103,10 @@ func policyCluster(t *testing.T, permissions []sim.Permission) (cluster *sim.Ser
 	t.Helper()
 	fleet, err := sim.ParseFleet(strings.NewReader(policyFleet(t)))
 	require.NoError(t, err)
-	cluster, err = sim.Start(t.Context(), sim.Options{Fleet: fleet, Users: []sim.User{{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions}}})
-	require.NoError(t, err)
-	t.Cleanup(cluster.Close)
+	cluster = simcluster.Start(t, sim.Options{Fleet: fleet, Users: []sim.User{{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions}}})
 	text, err := cluster.Kubeconfig()
 	require.NoError(t, err)
-	kubeconfig = filepath.Join(t.TempDir(), "kubeconfig")
-	writeFile(t, kubeconfig, string(bytes.ReplaceAll(text, []byte(cluster.RESTConfig().BearerToken), []byte("of-the-pipeline"))))
-	return cluster, kubeconfig
+	return cluster, harness.File(t, strings.ReplaceAll(string(text), cluster.RESTConfig().BearerToken, "of-the-pipeline"))
 }
 
 // A finding appears when an object is broken and disappears when it is fixed.
@@ -121,7 +115,7 @@ func TestLintFollowsTheCluster(t *testing.T) {
 	cluster, kubeconfig := policyCluster(t, nil)
 	kube, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	virt := virtClient(t, cluster)
+	virt := simcluster.Virt(t, cluster)
 	patchPDB := func(patch string) {
 		_, err := kube.PolicyV1().PodDisruptionBudgets("prod").Patch(t.Context(), "prod", types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 		require.NoError(t, err)
@@ -150,7 +144,7 @@ func TestLintFollowsTheCluster(t *testing.T) {
 
 func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 	t.Parallel()
-	all := manifestPermissions(t, "lint")
+	all := simcluster.Permissions(t, "lint")
 	cluster, kubeconfig := policyCluster(t, all)
 	lintWith := func(permissions []sim.Permission) lintResult {
 		cluster.SetUsers(sim.User{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions})
@@ -186,7 +180,7 @@ func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 // With a RoleBinding, only the cluster-wide checks are skipped.
 func TestLintOfOneNamespace(t *testing.T) {
 	t.Parallel()
-	_, kubeconfig := policyCluster(t, manifestPermissions(t, "lint", "prod"))
+	_, kubeconfig := policyCluster(t, simcluster.Permissions(t, "lint", "prod"))
 	got := runLint(t, kubeconfig, "-n", "prod")
 	require.Equal(t, []any{0, ""}, []any{got.code, got.out})
 	require.Equal(t, 3, strings.Count(got.err, "cannot be listed"), got.err)
