@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // sampleValues has a value of each flag type. The help shows placeholders in place of types, so a type is checked by
@@ -30,7 +30,7 @@ func checkFlags(t *testing.T, r release) {
 			for _, f := range flags {
 				args = append(args, "--"+f.Name+"="+sampleValues[f.Type])
 			}
-			process := e2e.Run(t, nil, args...)
+			process := harness.Product(t).Start(t, nil, args...)
 			require.Zero(t, process.Exit(t))
 			require.Regexp(t, `Usage:\s+`+command+`\s|Aliases:\s+\S+, `+args[0]+`\n`, process.Out.String())
 
@@ -53,8 +53,7 @@ func checkFlags(t *testing.T, r release) {
 func TestReleasedConfigKeysAreAccepted(t *testing.T) { forEachRelease(t, checkConfigKeys) }
 
 func checkConfigKeys(t *testing.T, r release) {
-	process := e2e.Run(t, nil, "config", "check", r.path(t, "config.yaml")) // fails on unknown keys
-	require.Zero(t, process.Exit(t), process.Out)
+	harness.Product(t).Start(t, nil, "config", "check", r.path(t, "config.yaml")).Finish(t, 0) // fails on unknown keys
 }
 
 // The server ignores a value that looks like a Service address and logs the variable's name, which proves that it was read.
@@ -66,8 +65,8 @@ func checkEnvironment(t *testing.T, r release) {
 	for _, name := range names {
 		env = append(env, name+"=tcp://ignored")
 	}
-	process, endpoint := e2e.Serving(t, env, "--simulate")
-	require.Equal(t, http.StatusOK, endpoint.Status(t, "/Chassis/vms", "admin", "admin-password"), "CONFIG_PATH")
-	require.Zero(t, process.Terminate(t))
-	require.Subset(t, regexp.MustCompile(`[A-Z]+_\w+`).FindAllString(process.Log.String(), -1), names)
+	server := harness.Product(t).Serve(t, env, "--simulate")
+	require.Equal(t, http.StatusOK, server.With(admin).Do(t, "GET /redfish/v1/Chassis/vms", nil).Status, "CONFIG_PATH")
+	require.Zero(t, server.Terminate(t))
+	require.Subset(t, regexp.MustCompile(`[A-Z]+_\w+`).FindAllString(server.Log.String(), -1), names)
 }

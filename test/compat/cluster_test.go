@@ -2,17 +2,12 @@ package compat
 
 import (
 	"bufio"
-	"cmp"
 	"encoding/base64"
 	"fmt"
 	"io"
 	"net/http"
-	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -25,17 +20,19 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // cluster is a simulator that holds objects.yaml, behind a proxy. The simulator assigns new UIDs to VMs and to what
 // it recreates, but volume names and stored records depend on the captured ones, so the proxy translates between the two.
 type cluster struct {
-	url, kubeconfig string
-	mux             *http.ServeMux // of the proxy
-	objects         []*unstructured.Unstructured
-	faults          *sim.Faults
-	release         release
-	age             time.Duration // since the capture
+	api        harness.Client
+	kubeconfig string
+	mux        *http.ServeMux // of the proxy
+	objects    []*unstructured.Unstructured
+	faults     *sim.Faults
+	release    release
+	age        time.Duration // since the capture
 
 	// webAddress replaces the captured address of images and event subscribers. Downloads block until finishDownload.
 	webAddress     string
@@ -59,7 +56,7 @@ func restoreCluster(t *testing.T, r release) *cluster {
 		}
 		if isOwnedByVM(object) {
 			patch := map[string]any{"metadata": map[string]any{"ownerReferences": object.GetOwnerReferences()}}
-			require.Equal(t, http.StatusOK, send(t, http.MethodPatch, c.url+objectPath(object), mergePatch, patch).status)
+			require.Equal(t, http.StatusOK, c.api.With(mergePatch).Do(t, "PATCH "+objectPath(object), patch).Status)
 		}
 		c.restoreUnseededState(t, object)
 	}
@@ -69,18 +66,18 @@ func restoreCluster(t *testing.T, r release) *cluster {
 // restoreUnseededState adds what records refer to, and what the simulator does not take from a seed.
 func (c *cluster) restoreUnseededState(t *testing.T, object *unstructured.Unstructured) {
 	t.Helper()
-	url := c.url + objectPath(object)
+	path := objectPath(object)
 	if status := object.Object["status"]; status != nil && object.GetKind() == "VirtualMachine" {
-		step{Body: map[string]any{"status": status}}.write(t, http.MethodPatch, url+"/status", mergePatch)
+		step{Body: map[string]any{"status": status}}.write(t, c.api.With(mergePatch), "PATCH "+path+"/status")
 	}
 	if object.GetDeletionTimestamp() != nil && object.GetKind() == "PersistentVolumeClaim" {
-		step{}.write(t, http.MethodDelete, url, nil)
+		step{}.write(t, c.api, "DELETE "+path)
 	}
 	if generation := object.GetAnnotations()[virtv1.VirtualMachineGenerationAnnotation]; generation != "" {
 		annotations := map[string]any{virtv1.VirtualMachineGenerationAnnotation: generation}
-		step{Body: map[string]any{"metadata": map[string]any{"annotations": annotations}}}.write(t, http.MethodPatch, url, mergePatch)
+		step{Body: map[string]any{"metadata": map[string]any{"annotations": annotations}}}.write(t, c.api.With(mergePatch), "PATCH "+path)
 		isObserved := map[string]any{"status": map[string]any{"observedGeneration": decode[any](t, generation)}}
-		step{Contains: isObserved, Status: http.StatusOK}.read(t, c.url+vmPath(object), nil)
+		step{Contains: isObserved, Status: http.StatusOK}.read(t, c.api, vmPath(object))
 	}
 }
 
@@ -143,21 +140,13 @@ func objectPath(object *unstructured.Unstructured) string {
 
 func (c *cluster) startWebServer(t *testing.T) {
 	t.Helper()
-	finished := make(chan struct{})
-	c.finishDownload, c.eventHeaders = sync.OnceFunc(func() { close(finished) }), make(chan http.Header, 100)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost {
-			c.eventHeaders <- r.Header
-			return
-		}
-		select {
-		case <-finished:
-			_, _ = io.WriteString(w, "GUEST-CONTENT live\n")
-		case <-r.Context().Done():
-		}
-	}))
-	t.Cleanup(server.Close)
-	c.webAddress = server.Listener.Addr().String()
+	var image http.Handler
+	image, c.finishDownload = harness.HoldDownloads(harness.GuestImage("live"))
+	c.eventHeaders = make(chan http.Header, 100)
+	mux := http.NewServeMux()
+	mux.Handle("/", image)
+	mux.HandleFunc("POST /", func(_ http.ResponseWriter, r *http.Request) { c.eventHeaders <- r.Header })
+	c.webAddress = harness.Serve(t, mux).Listener.Addr().String()
 }
 
 // capturedUIDs returns, by path, the UIDs of the objects to which the simulator gives new ones.
@@ -178,10 +167,12 @@ func objectsOfKind(objects []*unstructured.Unstructured, kinds ...string) []*uns
 
 func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 	t.Helper()
-	token := http.Header{"Authorization": {"Bearer " + simulator.RESTConfig().BearerToken}}
+	client, err := rest.HTTPClientFor(simulator.RESTConfig())
+	require.NoError(t, err)
+	direct := harness.Client{URL: simulator.URL(), HTTP: client}
 	var toSimulator, toCaptured []string
 	for path, uid := range c.capturedUIDs(t) {
-		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, simulator.URL()+path, token, nil).body)
+		live := decode[unstructured.Unstructured](t, direct.Do(t, "GET "+path, nil).Text)
 		require.NotEmpty(t, live.GetUID(), "the simulator has not recreated %s", path)
 		// Only whole JSON values: inside annotations and as keys of Secrets, the captured UIDs are stored.
 		captured := fmt.Sprintf(":%q", uid)
@@ -196,49 +187,31 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 		const createdBy = "created-by%3D"
 		toSimulator = append(toSimulator, createdBy+uid, createdBy+string(live.GetUID()))
 	}
-	client, err := rest.HTTPClientFor(simulator.RESTConfig())
-	require.NoError(t, err)
-	c.mux.Handle("/", &replacingProxy{simulator.URL(), client, strings.NewReplacer(toSimulator...), strings.NewReplacer(toCaptured...)})
-	server := httptest.NewServer(c.mux)
-	t.Cleanup(server.Close)
-	c.url = server.URL
-	c.kubeconfig = writeKubeconfig(t, c.url)
-}
-
-// writeKubeconfig returns the path of a kubeconfig for a proxy, which needs no credentials.
-func writeKubeconfig(t *testing.T, url string) string {
-	t.Helper()
-	const kubeconfig = `
-current-context: test
-contexts: [{name: test, context: {cluster: test}}]
-clusters: [{name: test, cluster: {server: %q}}]`
-	path := filepath.Join(t.TempDir(), "kubeconfig")
-	require.NoError(t, os.WriteFile(path, fmt.Appendf(nil, kubeconfig, url), 0o600))
-	return path
+	c.mux.Handle("/", &replacingProxy{direct, strings.NewReplacer(toSimulator...), strings.NewReplacer(toCaptured...)})
+	c.api = harness.Client{URL: harness.Serve(t, c.mux).URL}
+	c.kubeconfig = harness.KubeconfigFile(t, &rest.Config{Host: c.api.URL})
 }
 
 // replacingProxy replaces text in requests and in response bodies. It forwards responses line by line, for watches.
 type replacingProxy struct {
-	target              string
-	client              *http.Client
+	target              harness.Client
 	requests, responses *strings.Replacer
 }
 
 func (p *replacingProxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, readErr := io.ReadAll(r.Body)
-	url := p.target + p.requests.Replace(r.RequestURI)
-	request, err := http.NewRequestWithContext(r.Context(), r.Method, url, strings.NewReader(p.requests.Replace(string(body))))
-	if err := cmp.Or(readErr, err); err != nil {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	request.Header = http.Header{"Accept": r.Header["Accept"], "Content-Type": r.Header["Content-Type"]}
+	uri := p.requests.Replace(r.RequestURI)
+	header := http.Header{"Accept": r.Header["Accept"], "Content-Type": r.Header["Content-Type"]}
 	if strings.Contains(r.Header.Get("Content-Type"), "apply-patch") {
 		// The simulator has no server-side apply. A merge patch does the same to a PDB that exists.
-		request.Header.Set("Content-Type", mergePatch.Get("Content-Type"))
-		request.URL.RawQuery = ""
+		header.Set("Content-Type", mergePatch.Get("Content-Type"))
+		uri, _, _ = strings.Cut(uri, "?")
 	}
-	response, err := p.client.Do(request)
+	response, err := p.target.With(header).Open(r.Context(), r.Method+" "+uri, harness.Raw(p.requests.Replace(string(body))))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadGateway)
 		return

@@ -18,8 +18,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -161,18 +160,18 @@ func checkControllerResumes(t *testing.T, r release) {
 	membersBefore := c.snapshot(t, atRest)
 	nodesBefore := c.snapshot(t, nodes)
 
-	_, guardURL, metricsURL := startController(t, c)
-	waitForReconciles(t, c, metricsURL)
+	controller := startController(t, c)
+	waitForReconciles(t, c, controller.Metrics)
 	require.Equal(t, nodesBefore, c.snapshot(t, nodes), "the cordon must survive an upgrade")
 
 	// The guard's metric appears with the first eviction.
-	pods := decode[corev1.PodList](t, send(t, http.MethodGet, c.url+"/api/v1/namespaces/cp/pods", nil, nil).body)
+	pods := decode[corev1.PodList](t, c.api.Do(t, "GET /api/v1/namespaces/cp/pods", nil).Text)
 	review := map[string]any{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": map[string]any{"namespace": "cp", "name": pods.Items[0].Name}}
-	require.Equal(t, http.StatusOK, send(t, http.MethodPost, guardURL, nil, review).status)
-	t.Run("metrics", func(t *testing.T) { requireMetrics(t, metricsURL, r.read(t, "metrics-controller.txt")) })
+	require.Equal(t, http.StatusOK, controller.Do(t, "POST /", review).Status)
+	t.Run("metrics", func(t *testing.T) { requireMetrics(t, controller.Metrics, r.read(t, "metrics-controller.txt")) })
 
 	// The scenarios come after the metrics, because they may end the maintenance that some metrics describe.
-	runScenarios(t, c, e2e.Endpoint{}, "controller-scenarios.yaml")
+	runScenarios(t, c, harness.Client{}, "controller-scenarios.yaml")
 	require.Equal(t, membersBefore, c.snapshot(t, atRest), "members, disks and BMC passwords must survive an upgrade")
 }
 
@@ -181,7 +180,7 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 	t.Helper()
 	state := map[string]any{}
 	for _, stored := range objects {
-		live := decode[unstructured.Unstructured](t, send(t, http.MethodGet, c.url+objectPath(stored), nil, nil).body)
+		live := decode[unstructured.Unstructured](t, c.api.Do(t, "GET "+objectPath(stored), nil).Text)
 		annotations := map[string]string{}
 		maps.Copy(annotations, live.GetAnnotations())
 		for _, added := range []string{"disk", "member-disk", "used-members", "identity-namespace", "member-status", "maintenance-uid"} { // by an upgrade
@@ -200,29 +199,21 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 }
 
 // waitForReconciles waits until each controller has run once for each of its objects.
-func waitForReconciles(t *testing.T, c *cluster, metricsURL string) {
+func waitForReconciles(t *testing.T, c *cluster, metrics harness.Client) {
 	t.Helper()
 	for _, kind := range []string{"VirtualizedControlPlane", "HostMaintenance"} {
 		sample := regexp.MustCompile(`reconcile_time_seconds_count\{controller="` + strings.ToLower(kind) + `"\} (\d+)`)
-		poll.Until(t, func() bool {
-			match := sample.FindStringSubmatch(send(t, http.MethodGet, metricsURL+"/metrics", nil, nil).body)
+		harness.Eventually(t, func() bool {
+			match := sample.FindStringSubmatch(metrics.Try(t, "GET /metrics", nil).Text)
 			return match != nil && decode[int](t, match[1]) >= len(objectsOfKind(c.objects, kind))
-		}, timeout, pollInterval, "the %s controller did not reconcile", kind)
+		}, "the %s controller did not reconcile", kind)
 	}
 }
 
-// startController waits until the controller is ready, and tries other ports if another process took one first.
-func startController(t *testing.T, c *cluster, env ...string) (process *e2e.Process, guardURL, metricsURL string) {
+// startController waits until the controller is ready.
+func startController(t *testing.T, c *cluster, env ...string) harness.Server {
 	t.Helper()
-	for {
-		guard, metrics := e2e.FreeAddress(t), e2e.FreeAddress(t)
-		process = e2e.Run(t, env, "controller", "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--leader-elect=false", "--listen", guard, "--metrics-listen", metrics)
-		isPortTaken := func() bool { return strings.Contains(process.Log.String(), "address already in use") }
-		poll.Until(t, func() bool {
-			return isPortTaken() || send(t, http.MethodGet, "http://"+metrics+"/readyz", nil, nil).status == http.StatusOK
-		}, timeout, pollInterval, "the controller did not become ready")
-		if !isPortTaken() {
-			return process, "https://" + guard, "http://" + metrics
-		}
-	}
+	controller := harness.Product(t).Listen(t, harness.FreeAddress(t), env, "controller", "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--leader-elect=false")
+	controller.WaitReady(t)
+	return controller
 }

@@ -27,7 +27,7 @@ type objectStore struct {
 // serveObjects adds objects of kinds that the simulator lacks to the cluster and to its discovery.
 func (c *cluster) serveObjects(t *testing.T, objects ...*unstructured.Unstructured) {
 	t.Helper()
-	groups := decode[metav1.APIGroupList](t, send(t, http.MethodGet, c.url+"/apis", nil, nil).body)
+	groups := decode[metav1.APIGroupList](t, c.api.Do(t, "GET /apis", nil).Text)
 	resources := map[string][]metav1.APIResource{}
 	stores := map[string]*objectStore{}
 	for _, object := range objects {

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,18 +16,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestMain(m *testing.M) {
-	os.Exit(e2e.RunWithLab(m)) // removes the built binary
+	_ = flag.Set("test.parallel", "12") // the tests mostly wait; the command line takes precedence
+	os.Exit(harness.Main(m.Run))        // removes the built binary
 }
-
-const (
-	timeout      = testwait.Timeout
-	pollInterval = 50 * time.Millisecond
-)
 
 var (
 	rfc3339Time = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d`)
@@ -135,8 +131,8 @@ func pruneTo(want, got any) any {
 func requireEventually(t *testing.T, want any, get func() any, subject string) {
 	t.Helper()
 	got := get()
-	for deadline := time.Now().Add(timeout); !reflect.DeepEqual(want, got) && time.Now().Before(deadline); got = get() {
-		time.Sleep(pollInterval)
+	for deadline := time.Now().Add(harness.Timeout); !reflect.DeepEqual(want, got) && time.Now().Before(deadline); got = get() {
+		time.Sleep(50 * time.Millisecond)
 	}
 	require.Equal(t, want, got, subject)
 }

@@ -3,14 +3,7 @@ package compat
 import (
 	"context"
 	"fmt"
-	"io"
-	"log/slog"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -27,8 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -52,19 +44,6 @@ spec:
         devices: {disks: [{name: root, bootOrder: 1, disk: {bus: virtio}}]}
       volumes: [{name: root, containerDisk: {image: "os:test"}}]`
 
-// serveFunc starts a replica of one build.
-type serveFunc func(t *testing.T, args ...string) (*e2e.Process, e2e.Endpoint)
-
-func newServer(t *testing.T, args ...string) (*e2e.Process, e2e.Endpoint) {
-	return e2e.Serving(t, nil, args...)
-}
-
-func releasedServer(program string) serveFunc {
-	return func(t *testing.T, args ...string) (*e2e.Process, e2e.Endpoint) {
-		return e2e.ServingProgram(t, program, nil, args...)
-	}
-}
-
 // handover is a simulated cluster with the VM cp1/node-0, and one replica at a time.
 type handover struct {
 	*testing.T
@@ -73,10 +52,9 @@ type handover struct {
 	vmis    virtclient.VirtualMachineInstanceInterface
 	guests  guestHistory
 
-	process *e2e.Process
-	replica e2e.Endpoint
+	replica harness.Server
 	gate    *writeGate // of the current replica
-	second  serveFunc
+	second  harness.Program
 	// monitors has the paths of the tasks that requests have returned.
 	monitors []string
 
@@ -85,7 +63,7 @@ type handover struct {
 	finishDownload func()
 }
 
-func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, first, second serveFunc) *handover {
+func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, first, second harness.Program) *handover {
 	t.Helper()
 	if strategy == virtv1.RunStrategyAlways {
 		strategy = virtv1.RunStrategyHalted // becomes Always at the first start
@@ -97,61 +75,35 @@ func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, firs
 	t.Cleanup(cluster.Close)
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
+	image, finishDownload := harness.HoldDownloads(harness.GuestImage("live"))
 	h := &handover{
 		T: t, cluster: cluster, second: second,
+		image: harness.Serve(t, image).URL + "/a.iso", finishDownload: finishDownload,
 		vms: virt.KubevirtV1().VirtualMachines("cp1"), vmis: virt.KubevirtV1().VirtualMachineInstances("cp1"),
 	}
 	h.guests.watch(t, h.vmis)
-	h.serveImage()
 	h.startReplica(first)
 	return h
 }
 
-func (h *handover) serveImage() {
-	finished := make(chan struct{})
-	h.finishDownload = sync.OnceFunc(func() { close(finished) })
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		isProbe := r.Method == http.MethodHead || r.Header.Get("Range") != ""
-		if !isProbe {
-			select {
-			case <-finished:
-			case <-r.Context().Done():
-			}
-		}
-		_, _ = io.WriteString(w, "GUEST-CONTENT live\n")
-	}))
-	h.Cleanup(server.Close)
-	h.image = server.URL + "/a.iso"
-}
-
-func (h *handover) startReplica(serve serveFunc) {
-	target, err := url.Parse(h.cluster.URL())
-	require.NoError(h.T, err)
-	proxy := httputil.NewSingleHostReverseProxy(target)
-	proxy.Transport, err = rest.TransportFor(h.cluster.RESTConfig())
-	require.NoError(h.T, err)
-	proxy.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelError) // a kill cancels the watches
-	h.gate = &writeGate{next: proxy, vms: h.vms}
-	server := httptest.NewServer(h.gate)
-	h.Cleanup(server.Close)
-
-	config := filepath.Join(h.TempDir(), "config.yaml")
-	require.NoError(h.T, os.WriteFile(config, []byte(rollingUpdateConfig), 0o600))
-	h.process, h.replica = serve(h.T, "--config", config, "--kubeconfig", writeKubeconfig(h.T, server.URL))
+func (h *handover) startReplica(program harness.Program) {
+	h.gate = &writeGate{next: harness.APIProxy(h.T, h.cluster.RESTConfig()), vms: h.vms}
+	kubeconfig := harness.KubeconfigFile(h.T, &rest.Config{Host: harness.Serve(h.T, h.gate).URL})
+	h.replica = program.Serve(h.T, nil, "--config", harness.File(h.T, rollingUpdateConfig), "--kubeconfig", kubeconfig)
 }
 
 // replaceReplica kills the first replica, unless that has happened, and starts the second.
 func (h *handover) replaceReplica() {
-	h.process.Kill()
+	h.replica.Kill()
 	h.startReplica(h.second)
 }
 
 func (h *handover) request(method, path string, body any) {
 	h.Helper()
-	response := send(h.T, method, h.replica.URL+handoverSystem+path, admin, body)
-	require.Contains(h.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.status, response.body)
-	if response.status == http.StatusAccepted {
-		h.monitors = append(h.monitors, response.header.Get("Location"))
+	response := h.replica.With(admin).Do(h.T, method+" "+handoverSystem+path, body)
+	require.Contains(h.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.Status, response.Text)
+	if response.Status == http.StatusAccepted {
+		h.monitors = append(h.monitors, response.Header.Get("Location"))
 	}
 }
 
@@ -164,7 +116,7 @@ func (h *handover) override(enabled, target string) {
 }
 
 func (h *handover) powerState() any {
-	return decode[map[string]any](h.T, send(h.T, http.MethodGet, h.replica.URL+handoverSystem, admin, nil).body)["PowerState"]
+	return h.replica.With(admin).Do(h.T, "GET "+handoverSystem, nil).Body["PowerState"]
 }
 
 func (h *handover) vm() *virtv1.VirtualMachine {
@@ -198,7 +150,7 @@ func (h *handover) waitForGuest(device string) {
 
 func (h *handover) until(what string, condition func() bool) {
 	h.Helper()
-	poll.Until(h.T, condition, timeout, pollInterval, what)
+	harness.Eventually(h.T, condition, what)
 }
 
 // writeGate passes a replica's requests to the API server. Unlike a signal, it can end the writes at an exact point.

@@ -10,6 +10,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The devices from which a guest boots.
@@ -78,7 +79,7 @@ var handoverCases = map[string]handoverCase{
 	}},
 	"installer reboots while no replica runs": {only: virtv1.RunStrategyManual, guests: []string{fromCD, fromDisk}, run: func(h *handover) {
 		h.startInstaller()
-		h.process.Kill()
+		h.replica.Kill()
 		h.tellGuest("reboot")
 		h.until("the VMI ends", func() bool { return h.vmi().IsFinal() })
 		h.replaceReplica()
@@ -118,7 +119,7 @@ var handoverCases = map[string]handoverCase{
 }
 
 // checkHandovers runs each case with a first replica that is killed, and a second one that starts after that.
-func checkHandovers(t *testing.T, first, second serveFunc) {
+func checkHandovers(t *testing.T, first, second harness.Program) {
 	t.Parallel()
 	for name, tc := range handoverCases {
 		for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyAlways, virtv1.RunStrategyManual} {
@@ -194,7 +195,7 @@ func (h *handover) killOnceApplied() {
 	h.gate.closeAfter(hasOneTimeOverride)
 	h.finishDownload()
 	h.until("the action is applied", h.gate.isClosed)
-	h.process.Kill()
+	h.replica.Kill()
 }
 
 func hasOneTimeOverride(vm *virtv1.VirtualMachine) bool {
@@ -225,12 +226,12 @@ func (h *handover) requireFinished(strategy virtv1.VirtualMachineRunStrategy, gu
 // requireTasksCompleted asks the current replica for every task that a request has returned.
 func (h *handover) requireTasksCompleted() {
 	for _, monitor := range h.monitors {
-		var response result
+		var response harness.Response
 		h.until("the task ends", func() bool {
-			response = send(h.T, http.MethodGet, h.replica.URL+monitor, admin, nil)
-			return response.status != http.StatusAccepted
+			response = h.replica.With(admin).Do(h.T, "GET "+monitor, nil)
+			return response.Status != http.StatusAccepted
 		})
-		require.Contains(h.T, []int{http.StatusOK, http.StatusNoContent}, response.status, "%s: %s", monitor, response.body)
+		require.Contains(h.T, []int{http.StatusOK, http.StatusNoContent}, response.Status, "%s: %s", monitor, response.Text)
 	}
 	h.monitors = nil // a later start replaces the task of an earlier one
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var updateHelp = flag.Bool("update-help", false, "accept the current help texts: rewrite "+helpFile)
@@ -55,7 +55,7 @@ func TestHelpIsUnchanged(t *testing.T) {
 // helpOf returns the help of a command such as "kubevirt-redfish config check".
 func helpOf(t *testing.T, command string) string {
 	t.Helper()
-	process := e2e.Run(t, nil, append(strings.Fields(command)[1:], "--help")...)
+	process := harness.Product(t).Start(t, nil, append(strings.Fields(command)[1:], "--help")...)
 	require.Zero(t, process.Exit(t))
 	// Cobra answers an unknown subcommand with the help of its parent.
 	require.Regexp(t, `Usage:\s+`+command+`\s`, process.Out.String())

@@ -14,7 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -26,7 +26,7 @@ const (
 func TestReleasedAndNewReplicasShareLogins(t *testing.T) {
 	tier.Full(t, "builds each release from the Git history")
 	forEachRelease(t, func(t *testing.T, r release) {
-		_, program := e2e.BuildRelease(t, string(r))
+		_, program := harness.Release(t, string(r))
 		u := startRollingUpdate(t, program, "--namespace", "cp1")
 		u.logInEverywhere("admin", "admin-password")
 		u.checkCreatedAccounts()
@@ -35,9 +35,9 @@ func TestReleasedAndNewReplicasShareLogins(t *testing.T) {
 }
 
 func (u *rollingUpdate) checkCreatedAccounts() {
-	create := func(replica e2e.Endpoint, user, password string) {
-		created := send(u.T, http.MethodPost, replica.URL+accountsURI, admin, map[string]string{"UserName": user, "Password": password, "RoleId": "Operator"})
-		require.Equal(u.T, http.StatusCreated, created.status, created.body)
+	create := func(replica harness.Client, user, password string) {
+		created := replica.With(admin).Do(u.T, "POST "+accountsURI, map[string]string{"UserName": user, "Password": password, "RoleId": "Operator"})
+		require.Equal(u.T, http.StatusCreated, created.Status, created.Text)
 	}
 	released, current, generated := u.replicas[0], u.replicas[1], randompassword.Generate()
 	create(current, "fence", generated)
@@ -45,14 +45,14 @@ func (u *rollingUpdate) checkCreatedAccounts() {
 
 	create(released, "old", "chosen-password") // rewrites all accounts, without their digests
 	u.logInEverywhere("old", "chosen-password")
-	u.requireStatus(http.StatusOK, append(sessions, basicAuth("fence:"+generated))...)
+	u.requireStatus(http.StatusOK, append(sessions, harness.Basic("fence", generated))...)
 
 	create(current, "rotated", generated)
 	sessions = u.logInEverywhere("rotated", generated)
 	u.requireNoLockout("rotated", generated)
-	changed := send(u.T, http.MethodPatch, released.URL+accountsURI+"/rotated", admin, map[string]string{"Password": "another-password"})
-	require.Equal(u.T, http.StatusOK, changed.status, changed.body)
-	u.requireStatus(http.StatusUnauthorized, append(sessions, basicAuth("rotated:"+generated))...)
+	changed := released.With(admin).Do(u.T, "PATCH "+accountsURI+"/rotated", map[string]string{"Password": "another-password"})
+	require.Equal(u.T, http.StatusOK, changed.Status, changed.Text)
+	u.requireStatus(http.StatusUnauthorized, append(sessions, harness.Basic("rotated", generated))...)
 }
 
 // checkMember writes a member's entry as a released controller does, and then as the new one does.
@@ -80,11 +80,11 @@ func (u *rollingUpdate) checkMember() {
 // logInEverywhere opens a session on each replica, and requires that both accept it and the password.
 func (u *rollingUpdate) logInEverywhere(user, password string) (sessions []http.Header) {
 	u.Helper()
-	u.requireStatus(http.StatusOK, basicAuth(user+":"+password))
+	u.requireStatus(http.StatusOK, harness.Basic(user, password))
 	for _, replica := range u.replicas {
-		opened := send(u.T, http.MethodPost, replica.URL+"/redfish/v1/SessionService/Sessions", nil, map[string]string{"UserName": user, "Password": password})
-		require.Equal(u.T, http.StatusCreated, opened.status, opened.body)
-		sessions = append(sessions, http.Header{"X-Auth-Token": opened.header["X-Auth-Token"]})
+		opened := replica.Do(u.T, "POST /redfish/v1/SessionService/Sessions", map[string]string{"UserName": user, "Password": password})
+		require.Equal(u.T, http.StatusCreated, opened.Status, opened.Text)
+		sessions = append(sessions, http.Header{"X-Auth-Token": opened.Header["X-Auth-Token"]})
 	}
 	u.requireStatus(http.StatusOK, sessions...)
 	return sessions
@@ -95,7 +95,7 @@ func (u *rollingUpdate) requireStatus(status int, logins ...http.Header) {
 	u.Helper()
 	for _, replica := range u.replicas {
 		for _, login := range logins {
-			requireEventually(u.T, status, func() any { return send(u.T, http.MethodGet, replica.URL+loginSystem, login, nil).status }, replica.URL)
+			requireEventually(u.T, status, func() any { return replica.With(login).Do(u.T, "GET "+loginSystem, nil).Status }, replica.URL)
 		}
 	}
 }
@@ -103,11 +103,10 @@ func (u *rollingUpdate) requireStatus(status int, logins ...http.Header) {
 // requireNoLockout waits until the new replica accepts the password right after enough guesses for a lockout.
 func (u *rollingUpdate) requireNoLockout(user, password string) {
 	u.Helper()
-	uri := u.replicas[1].URL + loginSystem
 	requireEventually(u.T, http.StatusOK, func() any {
 		for range auth.LockoutThreshold {
-			send(u.T, http.MethodGet, uri, basicAuth(user+":"+rand.Text()), nil)
+			u.replicas[1].As(user, rand.Text()).Do(u.T, "GET "+loginSystem, nil)
 		}
-		return send(u.T, http.MethodGet, uri, basicAuth(user+":"+password), nil).status
+		return u.replicas[1].As(user, password).Do(u.T, "GET "+loginSystem, nil).Status
 	}, "the generated password is locked out")
 }

@@ -1,11 +1,7 @@
 package compat
 
 import (
-	"io"
 	"net/http"
-	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -19,8 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -29,7 +24,7 @@ import (
 func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 	tier.Full(t, "builds each release from the Git history")
 	forEachRelease(t, func(t *testing.T, r release) {
-		_, program := e2e.BuildRelease(t, string(r))
+		_, program := harness.Release(t, string(r))
 		for name, first := range map[string]int{"the release begins": 0, "the new replica begins": 1} {
 			t.Run(name, func(t *testing.T) {
 				u := startRollingUpdate(t, program)
@@ -40,8 +35,8 @@ func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 			})
 		}
 		if r.stores(t, "boot-action") { // earlier releases have neither that action nor holds
-			t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, releasedServer(program), newServer) })
-			t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, newServer, releasedServer(program)) })
+			t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, program, harness.Product(t)) })
+			t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, harness.Product(t), program) })
 		}
 	})
 }
@@ -49,7 +44,7 @@ func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 // rollingUpdate is a simulated cluster with two replicas, which manage the VM cp1/node-0.
 type rollingUpdate struct {
 	*testing.T
-	replicas [2]e2e.Endpoint
+	replicas [2]harness.Client
 	turn     int
 	kube     kubernetes.Interface
 	virt     kubevirtclient.Interface
@@ -62,7 +57,7 @@ chassis: [{name: cp1, namespace: cp1}]
 authentication: {users: [{username: admin, password: admin-password, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
 
-func startRollingUpdate(t *testing.T, released string, flags ...string) *rollingUpdate {
+func startRollingUpdate(t *testing.T, released harness.Program, flags ...string) *rollingUpdate {
 	t.Helper()
 	// Without empty trays, an eject restores the whole template.
 	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Delays: &sim.Delays{}, Gates: map[string]bool{"DeclarativeHotplugVolumes": false}})
@@ -72,14 +67,9 @@ func startRollingUpdate(t *testing.T, released string, flags ...string) *rolling
 	u.virt, err = kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	u.original = u.vm().Spec.Template
-	config, kubeconfig := filepath.Join(t.TempDir(), "config.yaml"), filepath.Join(t.TempDir(), "kubeconfig")
-	require.NoError(t, os.WriteFile(config, []byte(rollingUpdateConfig), 0o600))
-	access, err := cluster.Kubeconfig()
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(kubeconfig, access, 0o600))
-	args := append([]string{"--config", config, "--kubeconfig", kubeconfig}, flags...)
-	_, u.replicas[0] = e2e.ServingProgram(t, released, nil, args...)
-	_, u.replicas[1] = e2e.Serving(t, nil, args...)
+	args := append([]string{"--config", harness.File(t, rollingUpdateConfig), "--kubeconfig", harness.KubeconfigFile(t, cluster.RESTConfig())}, flags...)
+	u.replicas[0] = released.Serve(t, nil, args...).KeepAlive(t)
+	u.replicas[1] = harness.Product(t).Serve(t, nil, args...).KeepAlive(t)
 	return u
 }
 
@@ -94,15 +84,15 @@ func (u *rollingUpdate) vm() *virtv1.VirtualMachine {
 func (u *rollingUpdate) request(method, path string, body any) {
 	u.Helper()
 	const system = "/redfish/v1/Systems/cp1.node-0"
-	view := func(replica e2e.Endpoint) any {
-		described := decode[map[string]any](u.T, send(u.T, http.MethodGet, replica.URL+system, admin, nil).body)
+	view := func(replica harness.Client) any {
+		described := replica.With(admin).Do(u.T, "GET "+system, nil).Body
 		boot, _ := described["Boot"].(map[string]any)
-		cd := decode[map[string]any](u.T, send(u.T, http.MethodGet, replica.URL+system+"/VirtualMedia/Cd", admin, nil).body)
+		cd := replica.With(admin).Do(u.T, "GET "+system+"/VirtualMedia/Cd", nil).Body
 		return [4]any{described["PowerState"], boot["BootSourceOverrideEnabled"], boot["BootSourceOverrideTarget"], cd["Inserted"]}
 	}
-	poll.Until(u.T, func() bool { return view(u.replicas[0]) == view(u.replicas[1]) }, timeout, pollInterval, "the replicas disagree")
-	response := send(u.T, method, u.replicas[u.turn%2].URL+system+path, admin, body)
-	require.Contains(u.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.status, response.body)
+	harness.Eventually(u.T, func() bool { return view(u.replicas[0]) == view(u.replicas[1]) }, "the replicas disagree")
+	response := u.replicas[u.turn%2].With(admin).Do(u.T, method+" "+system+path, body)
+	require.Contains(u.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.Status, response.Text)
 	u.turn++
 }
 
@@ -115,11 +105,10 @@ func (u *rollingUpdate) reset(resetType string) {
 }
 
 func (u *rollingUpdate) installFromCD() {
-	image := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+	image := harness.Serve(u.T, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.(http.Flusher).Flush() // hides the size: the first release would make the volume too small for a file system
-		_, _ = io.WriteString(w, "GUEST-CONTENT live\n")
+		_, _ = w.Write(harness.GuestImage("live"))
 	}))
-	u.Cleanup(image.Close)
 	u.request(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]string{"Image": image.URL + "/a.iso"})
 	u.override("Once", "Cd")
 	u.reset("ForceRestart")
@@ -143,13 +132,13 @@ func bootsNetworkFirst(vmi *virtv1.VirtualMachineInstance) bool {
 func (u *rollingUpdate) requireOneBootFrom(isInstaller func(*virtv1.VirtualMachineInstance) bool) {
 	vmis := u.virt.KubevirtV1().VirtualMachineInstances("cp1")
 	waitFor := func(what string, condition func(*virtv1.VirtualMachineInstance) bool) {
-		poll.Until(u.T, func() bool {
+		harness.Eventually(u.T, func() bool {
 			vmi, err := vmis.Get(u.Context(), "node-0", metav1.GetOptions{})
 			return err == nil && vmi.Status.Phase == virtv1.Running && condition(vmi)
-		}, timeout, pollInterval, what)
+		}, what)
 	}
 	waitFor("the installer boots", isInstaller)
-	poll.Until(u.T, func() bool { return u.vm().Spec.Template.Spec.Domain.RebootPolicy == nil }, timeout, pollInterval, "the override does not end")
+	harness.Eventually(u.T, func() bool { return u.vm().Spec.Template.Spec.Domain.RebootPolicy == nil }, "the override does not end")
 	reboot := `{"metadata":{"annotations":{"` + guest.KeyDo + `":"reboot"}}}`
 	_, err := vmis.Patch(u.Context(), "node-0", types.MergePatchType, []byte(reboot), metav1.PatchOptions{})
 	require.NoError(u.T, err)

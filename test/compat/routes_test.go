@@ -7,35 +7,34 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // requireRoutes sends PUT, which no route supports, to each released route and checks the methods in the Allow header.
-func requireRoutes(t *testing.T, server e2e.Endpoint, r release) {
+func requireRoutes(t *testing.T, server harness.Client, r release) {
 	t.Helper()
 	ids := strings.NewReplacer("{SystemId}", "cp.prod-0", "{ChassisId}", "vms", "{StorageId}", "virtio", "{DriveId}", "root", "TaskMonitors/{TaskId}", "TaskMonitors/1")
 	for line := range strings.Lines(r.read(t, "routes.txt")) {
 		route, methods, _ := strings.Cut(line, " ")
 		path := resolveMembers(t, server, ids.Replace(route))
-		response := send(t, http.MethodPut, server.URL+path, admin, nil)
-		require.Equal(t, http.StatusMethodNotAllowed, response.status, path)
-		require.Subset(t, strings.Split(response.header.Get("Allow"), ", "), strings.Fields(methods), route)
+		response := server.With(admin).Do(t, "PUT "+path, nil)
+		require.Equal(t, http.StatusMethodNotAllowed, response.Status, path)
+		require.Subset(t, strings.Split(response.Header.Get("Allow"), ", "), strings.Fields(methods), route)
 	}
 }
 
 // resolveMembers replaces each placeholder in path with the first member of the collection before it.
-func resolveMembers(t *testing.T, server e2e.Endpoint, path string) string {
+func resolveMembers(t *testing.T, server harness.Client, path string) string {
 	t.Helper()
 	collection, rest, found := strings.Cut(path, "/{")
 	if !found {
 		return path
 	}
 	var members []any
-	poll.Until(t, func() bool {
-		members, _ = decode[map[string]any](t, send(t, http.MethodGet, server.URL+collection, admin, nil).body)["Members"].([]any)
+	harness.Eventually(t, func() bool {
+		members, _ = server.With(admin).Do(t, "GET "+collection, nil).Body["Members"].([]any)
 		return len(members) > 0
-	}, timeout, pollInterval, "%s has no members", collection)
+	}, "%s has no members", collection)
 	_, rest, _ = strings.Cut(rest, "}")
 	return resolveMembers(t, server, members[0].(map[string]any)["@odata.id"].(string)+rest)
 }

@@ -10,8 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // step is one entry of a scenario. It has one of Request, Object, Command and FinishDownload.
@@ -33,7 +32,7 @@ type step struct {
 }
 
 // runScenarios runs the scenarios of a fixture concurrently, and returns when all have ended.
-func runScenarios(t *testing.T, c *cluster, server e2e.Endpoint, fixture string) {
+func runScenarios(t *testing.T, c *cluster, server harness.Client, fixture string) {
 	t.Helper()
 	var scenarios sync.WaitGroup
 	for name, steps := range decode[map[string][]step](t, c.readFixture(t, fixture)) {
@@ -48,7 +47,7 @@ func runScenarios(t *testing.T, c *cluster, server e2e.Endpoint, fixture string)
 	scenarios.Wait()
 }
 
-func (s step) run(t *testing.T, c *cluster, server e2e.Endpoint) {
+func (s step) run(t *testing.T, c *cluster, server harness.Client) {
 	t.Helper()
 	switch {
 	case s.FinishDownload:
@@ -56,75 +55,72 @@ func (s step) run(t *testing.T, c *cluster, server e2e.Endpoint) {
 	case s.Command != "":
 		s.runCommand(t, c, server)
 	case s.Object != "" && s.Body != nil:
-		s.write(t, http.MethodPatch, c.url+s.Object, mergePatch)
+		s.write(t, c.api.With(mergePatch), "PATCH "+s.Object)
 	case s.Object != "":
-		s.read(t, c.url+s.Object, nil)
+		s.read(t, c.api, s.Object)
 	default:
 		s.runRequest(t, server)
 	}
 }
 
 // runCommand starts the program on the cluster. $SERVER in its arguments stands for the URL of the Redfish service.
-func (s step) runCommand(t *testing.T, c *cluster, server e2e.Endpoint) {
+func (s step) runCommand(t *testing.T, c *cluster, server harness.Client) {
 	t.Helper()
 	args := strings.Fields(strings.ReplaceAll(s.Command, "$SERVER", server.URL))
-	process := e2e.Run(t, append([]string{"KUBECONFIG=" + c.kubeconfig}, s.Env...), args...)
-	poll.Until(t, func() bool {
-		return strings.Contains(process.Out.String()+process.Log.String(), s.Prints)
-	}, timeout, pollInterval, "%s does not print %s", s.Command, s.Prints)
+	process := harness.Product(t).Start(t, append([]string{"KUBECONFIG=" + c.kubeconfig}, s.Env...), args...)
+	harness.Eventually(t, func() bool { return strings.Contains(process.Text(), s.Prints) }, "%s does not print %s", s.Command, s.Prints)
 }
 
-func (s step) runRequest(t *testing.T, server e2e.Endpoint) {
+func (s step) runRequest(t *testing.T, server harness.Client) {
 	t.Helper()
 	method, path, _ := strings.Cut(s.Request, " ")
-	url := server.URL + "/redfish/v1" + path
 	header := admin
-	if s.Login != "" {
-		header = basicAuth(s.Login)
+	if user, password, found := strings.Cut(s.Login, ":"); found {
+		header = harness.Basic(user, password)
 	}
 	if s.Token != "" {
 		header = http.Header{"X-Auth-Token": {s.Token}}
 	}
+	client := server.At("/redfish/v1").With(header)
 	if method == http.MethodGet {
-		s.read(t, url, header)
+		s.read(t, client, path)
 		return
 	}
-	s.write(t, method, url, header)
+	s.write(t, client, s.Request)
 }
 
-func (s step) write(t *testing.T, method, url string, header http.Header) {
+func (s step) write(t *testing.T, client harness.Client, request string) {
 	t.Helper()
-	response := send(t, method, url, header, s.Body)
+	response := client.Do(t, request, s.Body)
 	expected := []int{s.Status}
 	if s.Status == 0 {
 		expected = []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}
 	}
-	require.Contains(t, expected, response.status, "%s %s: %s", method, url, response.body)
+	require.Contains(t, expected, response.Status, "%s: %s", request, response.Text)
 }
 
 // read repeats a GET until the response matches.
-func (s step) read(t *testing.T, url string, header http.Header) {
+func (s step) read(t *testing.T, client harness.Client, path string) {
 	t.Helper()
 	requireEventually(t, s, func() any {
-		response := send(t, http.MethodGet, url, header, nil)
-		require.NotZero(t, response.status, response.body)
-		body := decode[map[string]any](t, response.body)
+		response := client.Do(t, "GET "+path, nil)
+		body := decode[map[string]any](t, response.Text)
 		if s.Object != "" {
 			indexObject(body)
 		}
 		got := s
-		got.Status = response.status
+		got.Status = response.Status
 		if s.Contains != nil {
 			got.Contains = pruneTo(s.Contains, body)
 		}
-		if s.Lacks != "" && strings.Contains(response.body, s.Lacks) {
+		if s.Lacks != "" && strings.Contains(response.Text, s.Lacks) {
 			got.Lacks = "" // shows in the difference
 		}
 		if s.Spec != nil {
 			got.Spec = specWithoutBootRecord(body)
 		}
 		return got
-	}, url)
+	}, path)
 }
 
 // specWithoutBootRecord omits an addition to the template that the first two releases did not write, and that they ignore.

@@ -2,8 +2,6 @@ package compat
 
 import (
 	"net/http"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -12,8 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testsecret"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -64,9 +61,9 @@ func storedSecrets(objects []*unstructured.Unstructured) []string {
 	return secrets
 }
 
-func (u *secretUse) requireNoSecret(t *testing.T, p *e2e.Process) {
+func (u *secretUse) requireNoSecret(t *testing.T, p *harness.Process) {
 	t.Helper()
-	require.Empty(t, testsecret.Find(p.Log.String()+p.Out.String(), u.secrets...))
+	require.Empty(t, testsecret.Find(p.Text(), u.secrets...))
 }
 
 func (u *secretUse) signedURL() string { return "http://" + u.webAddress + "/a.iso?sig=" + planted }
@@ -75,7 +72,7 @@ func (u *secretUse) signedURL() string { return "http://" + u.webAddress + "/a.i
 const refusedURL = "http://127.0.0.1:1/a.iso?sig=" + planted
 
 func (u *secretUse) serve(t *testing.T) {
-	process, server := e2e.Serving(t, []string{u.level, "KUBEVIRT_REDFISH_AUTHENTICATION_KUBERNETES_ENABLED=true"},
+	server := harness.Product(t).Serve(t, []string{u.level, "KUBEVIRT_REDFISH_AUTHENTICATION_KUBERNETES_ENABLED=true"},
 		"--config", u.release.path(t, "server.yaml"), "--kubeconfig", u.kubeconfig, "--namespace", "bmc", "--admin-password-secret", "kubevirt-redfish-admin")
 	const requests = `
 - object: /apis/kubevirt.io/v1/namespaces/vms/virtualmachines/labelled
@@ -91,27 +88,29 @@ func (u *secretUse) serve(t *testing.T) {
 - {request: GET /Systems, login: "admin:$SECRET", status: 401}
 - {request: GET /Systems, token: $SECRET, status: 401}`
 	for _, s := range decode[[]step](t, strings.NewReplacer("$SECRET", planted, "$URL", u.signedURL()).Replace(requests)) {
-		s.run(t, u.cluster, server)
+		s.run(t, u.cluster, server.Client)
 	}
 	token := http.Header{"Authorization": {"Bearer " + planted}}
-	systems := server.URL + "/redfish/v1/Systems?key=" + planted
-	require.Equal(t, http.StatusUnauthorized, send(t, http.MethodGet, systems, token, nil).status)
-	send(t, http.MethodGet, strings.Replace(systems, "https", "http", 1), token, nil) // for net/http's error log
+	const listSystems = "GET /redfish/v1/Systems?key=" + planted
+	require.Equal(t, http.StatusUnauthorized, server.With(token).Do(t, listSystems, nil).Status)
+	withoutTLS := harness.Client{URL: strings.Replace(server.URL, "https", "http", 1), Header: token}
+	_, _ = withoutTLS.Send(t.Context(), listSystems, nil) // for net/http's error log
 
-	t.Run("ui", func(t *testing.T) { u.openUI(t, server) })
-	require.Zero(t, process.Terminate(t))
-	u.requireNoSecret(t, process)
+	t.Run("ui", func(t *testing.T) { u.openUI(t, server.Client) })
+	require.Zero(t, server.Terminate(t))
+	u.requireNoSecret(t, server.Process)
 }
 
-func (u *secretUse) openUI(t *testing.T, server e2e.Endpoint) {
-	process := e2e.Run(t, []string{u.level, "KUBEVIRT_REDFISH_PASSWORD=admin-password"},
+func (u *secretUse) openUI(t *testing.T, server harness.Client) {
+	process := harness.Product(t).Start(t, []string{u.level, "KUBEVIRT_REDFISH_PASSWORD=admin-password"},
 		"ui", "vm/labelled", "-n", "vms", "-v", "--no-browser", "--kubeconfig", u.kubeconfig, "--bmc-url", server.URL, "--insecure", "-u", "admin")
-	poll.Until(t, func() bool { return strings.HasSuffix(process.Out.String(), "\n") }, timeout, pollInterval)
-	proxy, code, _ := strings.Cut(strings.TrimSpace(process.Out.String()), "/login/#")
-	login := decode[map[string]any](t, send(t, http.MethodPost, proxy+"/login/", http.Header{"X-Login-Code": {code}}, nil).body)
+	harness.Eventually(t, func() bool { return strings.HasSuffix(process.Out.String(), "\n") })
+	url, code, _ := strings.Cut(strings.TrimSpace(process.Out.String()), "/login/#")
+	proxy := harness.Client{URL: url}
+	login := proxy.With(http.Header{"X-Login-Code": {code}}).Do(t, "POST /login/", nil).Body
 	token := login["session"].(map[string]any)["token"].(string)
 	u.secrets = append(u.secrets, token)
-	step{Request: "GET /Systems?key=" + planted, Token: token, Status: http.StatusOK}.run(t, u.cluster, e2e.Endpoint{URL: proxy})
+	step{Request: "GET /Systems?key=" + planted, Token: token, Status: http.StatusOK}.run(t, u.cluster, proxy)
 
 	require.Zero(t, process.Terminate(t))
 	require.Contains(t, process.Log.String(), "/redfish/v1/Systems: 200")
@@ -123,16 +122,16 @@ func (u *secretUse) control(t *testing.T) {
 	plane := findObject(t, u.objects, "VirtualizedControlPlane", "prod")
 	require.NoError(t, unstructured.SetNestedField(plane.Object, volumes, "spec", "template", "spec", "volumes"))
 	u.serveControllerObjects(t)
-	process, _, metricsURL := startController(t, u.cluster, u.level)
-	waitForReconciles(t, u.cluster, metricsURL)
-	require.Zero(t, process.Terminate(t))
-	u.requireNoSecret(t, process)
+	controller := startController(t, u.cluster, u.level)
+	waitForReconciles(t, u.cluster, controller.Metrics)
+	require.Zero(t, controller.Terminate(t))
+	u.requireNoSecret(t, controller.Process)
 }
 
 func (u *secretUse) importImages(t *testing.T) {
 	for url, succeeds := range map[string]bool{u.signedURL(): true, refusedURL: false} {
 		env := []string{u.level, "IMPORT_URL=" + url, "IMPORT_USERNAME=reader", "IMPORT_PASSWORD=" + planted, `IMPORT_SOURCES={"Loopback":true}`, "IMPORT_LIMIT=10000000"}
-		process := e2e.Run(t, env, "import", "--to", "disk.img")
+		process := harness.Product(t).Start(t, env, "import", "--to", "disk.img")
 		require.Equal(t, succeeds, process.Exit(t) == 0)
 		u.requireNoSecret(t, process)
 	}
@@ -144,19 +143,14 @@ apiVersion: cdi.kubevirt.io/v1beta1
 kind: DataVolume
 metadata: {name: image, namespace: default}
 spec: {source: {http: {url: "` + refusedURL + `"}}, storage: {resources: {requests: {storage: 1Gi}}}}`
-	tokenFile := filepath.Join(t.TempDir(), "token")
-	require.NoError(t, os.WriteFile(tokenFile, []byte(planted), 0o600))
-	process := e2e.Run(t, []string{u.level}, "simulate", "--listen", "127.0.0.1:0", "--token-file", tokenFile, "--kubeconfig-out", "kubeconfig")
+	process := harness.Product(t).Start(t, []string{u.level}, "simulate", "--listen", "127.0.0.1:0", "--token-file", harness.File(t, planted), "--kubeconfig-out", "kubeconfig")
 	address := regexp.MustCompile(`https://[\d.]+:\d+`)
-	poll.Until(t, func() bool { return address.MatchString(process.Out.String()) }, timeout, pollInterval)
+	harness.Eventually(t, func() bool { return address.MatchString(process.Out.String()) })
 
-	volumes := address.FindString(process.Out.String()) + "/apis/cdi.kubevirt.io/v1beta1/namespaces/default/datavolumes"
-	token := http.Header{"Authorization": {"Bearer " + planted}}
-	step{Body: decode[any](t, volume), Status: http.StatusCreated}.write(t, http.MethodPost, volumes, token)
-	hasFailed := func() bool {
-		return strings.Contains(send(t, http.MethodGet, volumes, token, nil).body, "restartCount")
-	}
-	poll.Until(t, hasFailed, timeout, pollInterval)
+	const volumes = "/apis/cdi.kubevirt.io/v1beta1/namespaces/default/datavolumes"
+	api := harness.Client{URL: address.FindString(process.Out.String()), Header: http.Header{"Authorization": {"Bearer " + planted}}}
+	step{Body: decode[any](t, volume), Status: http.StatusCreated}.write(t, api, "POST "+volumes)
+	harness.Eventually(t, func() bool { return strings.Contains(api.Get(t, volumes).Text, "restartCount") })
 	require.Zero(t, process.Terminate(t))
 	u.requireNoSecret(t, process)
 }

@@ -4,14 +4,12 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // One server on the released objects covers routes and metrics too, because both need the state that the scenarios leave.
@@ -19,16 +17,16 @@ func TestServerResumesFromReleasedObjects(t *testing.T) { forEachRelease(t, chec
 
 func checkServerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
-	config := filepath.Join(t.TempDir(), "config.yaml")
-	require.NoError(t, os.WriteFile(config, []byte(r.read(t, "server.yaml")), 0o600))
-	_, server := e2e.Serving(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
+	config := harness.File(t, r.read(t, "server.yaml"))
+	server := harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
+	client := server.KeepAlive(t)
 
 	// The server remembers a verified password. Otherwise each scenario's first request would hash it, all at once.
-	step{Request: "GET /Systems", Status: http.StatusOK}.run(t, c, server)
-	runScenarios(t, c, server, "scenarios.yaml")
+	step{Request: "GET /Systems", Status: http.StatusOK}.run(t, c, client)
+	runScenarios(t, c, client, "scenarios.yaml")
 
 	t.Run("subscriber receives the pending start", func(t *testing.T) {
-		poll.Until(t, func() bool { return len(c.eventHeaders) > 0 }, timeout, pollInterval)
+		harness.Eventually(t, func() bool { return len(c.eventHeaders) > 0 })
 		require.Equal(t, "released", (<-c.eventHeaders).Get("X-Subscriber"))
 	})
 
@@ -36,10 +34,10 @@ func checkServerResumes(t *testing.T, r release) {
 	require.NoError(t, os.WriteFile(config, []byte(r.read(t, "server.yaml")+"kubevirt: {timeout: 20}\n"), 0o600))
 	require.NoError(t, c.faults.Inject("resource=virtualmachines/stop deny"))
 	forceOff := map[string]string{"ResetType": "ForceOff"}
-	step{Request: "POST /Systems/cp.prod-0/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusNoContent}.run(t, c, server)
-	step{Request: "POST /Systems/cp.prod-1/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusConflict}.run(t, c, server)
+	step{Request: "POST /Systems/cp.prod-0/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusNoContent}.run(t, c, client)
+	step{Request: "POST /Systems/cp.prod-1/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusConflict}.run(t, c, client)
 
-	t.Run("routes", func(t *testing.T) { requireRoutes(t, server, r) })
+	t.Run("routes", func(t *testing.T) { requireRoutes(t, client, r) })
 	t.Run("metrics", func(t *testing.T) { requireMetrics(t, server.Metrics, r.read(t, "metrics-server.txt")) })
 	if r.stores(t, "password-source") {
 		t.Run("generated admin password", func(t *testing.T) { requireGeneratedPassword(t, c) })
@@ -55,10 +53,7 @@ func requireGeneratedPassword(t *testing.T, c *cluster) {
 	const text = `
 chassis: [{name: bmc, namespace: bmc}]
 authentication: {users: [{username: admin, password: {file: %q}, chassis: ["*"]}]}`
-	config := filepath.Join(t.TempDir(), "config.yaml")
-	passwordFile := filepath.Join(t.TempDir(), "password")
-	require.NoError(t, os.WriteFile(passwordFile, nil, 0o600))
-	require.NoError(t, os.WriteFile(config, fmt.Appendf(nil, text, passwordFile), 0o600))
-	_, server := e2e.Serving(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--admin-password-secret", secret)
-	require.Equal(t, http.StatusOK, server.Status(t, "/Systems", "admin", password))
+	config := harness.File(t, fmt.Sprintf(text, harness.File(t, "")))
+	server := harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--admin-password-secret", secret)
+	server.As("admin", password).Get(t, "/redfish/v1/Systems")
 }

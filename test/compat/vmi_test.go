@@ -43,17 +43,17 @@ func (c *cluster) restoreVMAround(t *testing.T, vmi *unstructured.Unstructured) 
 	vm := findObject(t, c.objects, "VirtualMachine", vmi.GetName())
 	replaceSpec := []any{map[string]any{"op": "replace", "path": "/spec", "value": vm.Object["spec"]}}
 	jsonPatch := http.Header{"Content-Type": {"application/json-patch+json"}}
-	step{Body: replaceSpec, Status: http.StatusOK}.write(t, http.MethodPatch, c.url+vmPath(vmi), jsonPatch)
+	step{Body: replaceSpec, Status: http.StatusOK}.write(t, c.api.With(jsonPatch), "PATCH "+vmPath(vmi))
 
 	if vmi.GetDeletionTimestamp() != nil { // its guest ignores the request to shut down
-		response := send(t, http.MethodDelete, c.url+objectPath(vmi), nil, nil)
-		require.Equal(t, http.StatusOK, response.status, response.body)
+		response := c.api.Do(t, "DELETE "+objectPath(vmi), nil)
+		require.Equal(t, http.StatusOK, response.Status, response.Text)
 	}
 	phase, _, _ := unstructured.NestedString(vmi.Object, "status", "phase")
 	if phase == string(virtv1.Succeeded) {
 		shutDown := map[string]any{"metadata": map[string]any{"annotations": map[string]any{guest.KeyDo: "shutdown"}}}
-		step{Body: shutDown, Status: http.StatusOK}.write(t, http.MethodPatch, c.url+objectPath(vmi), mergePatch)
+		step{Body: shutDown, Status: http.StatusOK}.write(t, c.api.With(mergePatch), "PATCH "+objectPath(vmi))
 	}
 	hasPhase := map[string]any{"status": map[string]any{"phase": phase}}
-	step{Contains: hasPhase, Status: http.StatusOK}.read(t, c.url+objectPath(vmi), nil)
+	step{Contains: hasPhase, Status: http.StatusOK}.read(t, c.api, objectPath(vmi))
 }
