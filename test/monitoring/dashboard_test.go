@@ -3,12 +3,12 @@ package monitoring
 import (
 	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 type query struct{ Expr, LegendFormat string }
@@ -32,7 +32,5 @@ func TestDashboardQueriesParse(t *testing.T) {
 	for i, q := range readDashboard(t) {
 		rules += fmt.Sprintf("  - {record: query_%d, expr: %q}\n", i, q.Expr)
 	}
-	file := filepath.Join(t.TempDir(), "rules.yaml")
-	require.NoError(t, os.WriteFile(file, []byte(rules), 0o600))
-	promtool(t, "check", "rules", file)
+	promtool(t, "check", "rules", harness.File(t, rules))
 }

@@ -85,7 +85,8 @@ kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberRe
 kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberInstalling + `"} 1`
 
 func TestRulesAndDashboardUseOnlyExportedMetrics(t *testing.T) {
-	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrapeController(t)}
+	controller := startController(t)
+	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrape(t, controller, "kubevirt_redfish_control_planes")}
 	for component, text := range scrapes {
 		metrics := parseScrape(text + kubeVirtScrape + blockedScrape)
 		for _, r := range readRules(t, component) {

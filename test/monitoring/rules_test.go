@@ -2,7 +2,6 @@ package monitoring
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -11,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const filesDir = "../../manifests/chart/files/monitoring/"
@@ -55,8 +56,7 @@ func promtool(t *testing.T, args ...string) {
 	if path == "" {
 		t.Skip("PROMTOOL is not set; run make test-alerts")
 	}
-	output, err := exec.CommandContext(t.Context(), path, args...).CombinedOutput()
-	require.NoError(t, err, "%s", output)
+	harness.Host().Run(t, path, args...)
 }
 
 func TestAlertsFireOnlyOnTheirFaults(t *testing.T) {

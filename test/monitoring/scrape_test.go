@@ -1,34 +1,22 @@
 package monitoring
 
 import (
-	"context"
 	"encoding/json"
-	"io"
-	"log/slog"
 	"net/http"
-	"net/http/httptest"
-	"net/http/httputil"
-	"net/url"
+	"os"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/go-logr/logr"
-	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
+
+func TestMain(m *testing.M) { os.Exit(harness.Main(m.Run)) }
 
 func startSimulator(t *testing.T) *sim.Server {
 	t.Helper()
@@ -38,54 +26,39 @@ func startSimulator(t *testing.T) *sim.Server {
 	return cluster
 }
 
+const serverConfig = `
+chassis: [{name: cp1, namespace: cp1}]
+authentication: {users: [{username: admin, password: admin-password, chassis: ["*"]}]}`
+
 // scrapeServer returns the metrics of a server that has handled a request and has been denied permissions.
 func scrapeServer(t *testing.T) string {
 	t.Helper()
 	cluster := startSimulator(t)
 	require.NoError(t, cluster.Faults().Inject("resource=virtualmachines deny"))
 	require.NoError(t, cluster.Faults().Inject("resource=virtualmachineinstances deny"))
-	server := e2e.Start(t, e2e.Config{
-		Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},
-		Users: []auth.Account{e2e.User(t, e2e.Admin, auth.Administrator, auth.AllChassis)},
-	})
-	server.Get(t, e2e.Admin, "/redfish/v1/")
-	metrics := httptest.NewServer(promhttp.HandlerFor(server.Metrics, promhttp.HandlerOpts{}))
-	defer metrics.Close()
-	return scrape(t, metrics.URL, "kubevirt_redfish_http_requests_total")
+	server := harness.Product(t).Serve(t, nil, "--config", harness.File(t, serverConfig), "--kubeconfig", harness.KubeconfigFile(t, cluster.RESTConfig()))
+	server.As("admin", "admin-password").Get(t, "/redfish/v1/")
+	return scrape(t, server, "kubevirt_redfish_http_requests_total")
 }
 
-// scrapeController returns the metrics of a controller with a control plane, and a maintenance in each step.
-func scrapeController(t *testing.T) string {
+// startController starts a controller with a control plane, and a maintenance in each step. It does not wait for it.
+func startController(t *testing.T) harness.Server {
 	t.Helper()
-	log.SetLogger(logr.Discard())
-	cluster, address := withCustomResources(t, startSimulator(t).RESTConfig()), e2e.FreeAddress(t)
-	ctx, cancel := context.WithCancel(t.Context())
-	done := make(chan error, 1)
-	go func() {
-		done <- controlplane.Run(ctx, cluster, controlplane.Options{
-			Namespace: "default", GuardListen: "127.0.0.1:0", MetricsListen: address, Logger: slog.New(slog.DiscardHandler),
-		})
-	}()
-	defer func() { cancel(); require.NoError(t, <-done) }()
-	return scrape(t, "http://"+address+"/metrics", "kubevirt_redfish_control_planes")
+	kubeconfig := harness.KubeconfigFile(t, withCustomResources(t, startSimulator(t).RESTConfig()))
+	return harness.Product(t).Listen(t, harness.FreeAddress(t), nil, "controller", "--kubeconfig", kubeconfig, "--namespace", "default", "--leader-elect=false")
 }
 
-// scrape waits until the metrics at address include the awaited one.
-func scrape(t *testing.T, address, awaited string) string {
+// scrape returns the metrics once they include the awaited one, and stops the process.
+func scrape(t *testing.T, server harness.Server, awaited string) (text string) {
 	t.Helper()
-	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
-	require.NoError(t, err)
-	var text []byte
-	poll.Until(t, func() bool {
-		response, err := http.DefaultClient.Do(request)
-		if err != nil {
-			return false
-		}
-		defer func() { _ = response.Body.Close() }()
-		text, err = io.ReadAll(response.Body)
-		return err == nil && strings.Contains(string(text), awaited)
-	}, testwait.Timeout, 10*time.Millisecond, "%s is not exported", awaited)
-	return string(text)
+	harness.Eventually(t, func() bool {
+		require.False(t, server.HasExited(), "the program has exited")
+		response, err := server.Metrics.Send(t.Context(), "GET /metrics", nil)
+		text = response.Text
+		return err == nil && strings.Contains(text, awaited)
+	}, "%s is not exported", awaited)
+	require.Zero(t, server.Terminate(t))
+	return text
 }
 
 func customResources() (v1alpha1.VirtualizedControlPlaneList, v1alpha1.HostMaintenanceList) {
@@ -109,14 +82,10 @@ func customResources() (v1alpha1.VirtualizedControlPlaneList, v1alpha1.HostMaint
 // withCustomResources returns a proxy that adds constant lists of the project's kinds, which the simulator lacks.
 func withCustomResources(t *testing.T, cluster *rest.Config) *rest.Config {
 	t.Helper()
-	target, err := url.Parse(cluster.Host)
-	require.NoError(t, err)
-	proxy := httputil.NewSingleHostReverseProxy(target)
-	proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
-	proxy.Transport, err = rest.TransportFor(cluster)
-	require.NoError(t, err)
-	groups, err := discovery.NewDiscoveryClientForConfigOrDie(cluster).ServerGroups()
-	require.NoError(t, err)
+	proxy := harness.APIProxy(t, cluster)
+	api := harness.Client{URL: cluster.Host, HTTP: &http.Client{Transport: proxy.Transport}}
+	var groups metav1.APIGroupList
+	require.NoError(t, json.Unmarshal([]byte(api.Get(t, "/apis").Text), &groups))
 
 	const group, version = "kubevirt-redfish.io", "kubevirt-redfish.io/v1alpha1"
 	groups.Groups = append(groups.Groups, metav1.APIGroup{Name: group, Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: version, Version: "v1alpha1"}}})
@@ -129,9 +98,7 @@ func withCustomResources(t *testing.T, cluster *rest.Config) *rest.Config {
 	}}))
 	mux.Handle("/apis/"+version+"/virtualizedcontrolplanes", constant(planes))
 	mux.Handle("/apis/"+version+"/hostmaintenances", constant(maintenances))
-	server := httptest.NewServer(mux)
-	t.Cleanup(server.Close)
-	return &rest.Config{Host: server.URL}
+	return &rest.Config{Host: harness.Serve(t, mux).URL}
 }
 
 func constant(body any) http.HandlerFunc {
