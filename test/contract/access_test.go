@@ -5,13 +5,12 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // account is a user with limited permissions in one namespace.
@@ -73,9 +72,9 @@ func (s *testNS) createServiceAccount(acct account) *client {
 	c, err := newClient(config)
 	require.NoError(s, err)
 	last := acct.rules[len(acct.rules)-1]
-	poll.Until(s, func() bool {
+	harness.Eventually(s, func() bool {
 		return reviewAccess(s, c, selfReview, object{"namespace": s.name, "verb": last.verb, "group": last.group, "resource": resourceOf(last), "subresource": subresourceOf(last)}) == "true"
-	}, s.timeout, 50*time.Millisecond)
+	})
 	return c
 }
 

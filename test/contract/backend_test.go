@@ -1,33 +1,32 @@
 package contract
 
 import (
-	"bytes"
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"runtime"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	"k8s.io/client-go/rest"
-	"k8s.io/client-go/tools/clientcmd"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// These environment variables select the lab instead of the simulator. Any value of LAB starts dedicated labs.
-// LAB_KUBECONFIG points to a running lab, and LAB_KUBECONFIG_OFF to one with the gates off.
-const (
-	labVariable              = "LAB"
-	labKubeconfigVariable    = "LAB_KUBECONFIG"
-	labKubeconfigOffVariable = "LAB_KUBECONFIG_OFF"
+// gateSetting says whether a backend has the feature gates RebootPolicy and DeclarativeHotplugVolumes.
+type gateSetting struct {
+	gates, nodes       string // flags of a dedicated lab
+	kubeconfigVariable string // points to a running lab
+}
+
+var (
+	withGates    = gateSetting{"on", "3", harness.LabKubeconfigVariable}
+	withoutGates = gateSetting{"off", "1", "LAB_KUBECONFIG_OFF"}
+	gateSettings = []gateSetting{withGates, withoutGates}
 )
 
 type backendName string
@@ -46,7 +45,6 @@ type backend struct {
 
 	immediateClass, wffcClass string // storage classes: Immediate and WaitForFirstConsumer
 
-	timeout     time.Duration // generous; most waits take about a second
 	quietPeriod time.Duration // how long to check that something does not happen
 
 	// expire invalidates the resource versions issued so far. It is a no-op on the lab, where the earliest ones have
@@ -59,70 +57,58 @@ type backend struct {
 	token            func(s *testNS, acct account) string
 }
 
-// backends have the feature gates RebootPolicy and DeclarativeHotplugVolumes on and off.
-var backends struct{ on, off *backend }
+// backends lacks a setting if only the other one has a running lab.
+var backends = map[gateSetting]*backend{}
 
 // gatesOn returns a namespace on the backend with the gates on. Gate-independent rows run here too.
 func gatesOn(t *testing.T) *testNS {
 	t.Helper()
 	t.Parallel()
-	return newNamespace(t, requireBackend(t, backends.on, labKubeconfigVariable))
+	return newNamespace(t, requireBackend(t, withGates))
 }
 
 // gatesOff returns a namespace on the backend with the gates off.
 func gatesOff(t *testing.T) *testNS {
 	t.Helper()
 	t.Parallel()
-	return newNamespace(t, requireBackend(t, backends.off, labKubeconfigOffVariable))
+	return newNamespace(t, requireBackend(t, withoutGates))
 }
 
 // requireBackend skips the test if its lab is not configured.
-func requireBackend(t *testing.T, b *backend, variable string) *backend {
+func requireBackend(t *testing.T, setting gateSetting) *backend {
 	t.Helper()
-	if b == nil {
-		t.Skip(variable + " is not set")
+	require.NoError(t, startBackends())
+	if backends[setting] == nil {
+		t.Skip(setting.kubeconfigVariable + " is not set")
 	}
-	return b
+	return backends[setting]
 }
 
-// startBackends starts or connects to both clusters.
-func startBackends(ctx context.Context) (stop func(passed bool) error, err error) {
-	on, off := os.Getenv(labKubeconfigVariable), os.Getenv(labKubeconfigOffVariable)
-	switch {
-	case on != "" || off != "":
-		return func(bool) error { return nil }, connectLabs(on, off, false)
-	case os.Getenv(labVariable) != "":
-		return startLabs()
-	}
-	return startSimulators(ctx)
-}
-
-func startSimulators(ctx context.Context) (stop func(bool) error, err error) {
-	var servers []*sim.Server
-	stop = func(bool) error {
-		for _, server := range servers {
-			server.Close()
+// startBackends starts or connects to both clusters. The first test calls it, because Go's test cache does not see the
+// variables that TestMain reads.
+var startBackends = sync.OnceValue(func() (err error) {
+	hasRunningLab := os.Getenv(withGates.kubeconfigVariable) != "" || os.Getenv(withoutGates.kubeconfigVariable) != ""
+	for _, setting := range gateSettings {
+		kubeconfig := os.Getenv(setting.kubeconfigVariable)
+		switch {
+		case kubeconfig != "":
+			backends[setting], err = labBackend(harness.ConnectLab(kubeconfig))
+		case hasRunningLab:
+			continue
+		case os.Getenv(harness.LabVariable) != "":
+			backends[setting], err = labBackend(harness.StartLab("--nodes", setting.nodes, "--gates", setting.gates))
+		default:
+			backends[setting], err = startSimulator(context.Background(), setting == withGates)
 		}
-		return nil
-	}
-	for _, b := range []struct {
-		backend **backend
-		gates   bool
-	}{{&backends.on, true}, {&backends.off, false}} {
-		server, err := startSimulator(ctx, b.gates)
 		if err != nil {
-			return stop, err
-		}
-		servers = append(servers, server)
-		if *b.backend, err = newSimulator(server); err != nil {
-			return stop, err
+			return err
 		}
 	}
-	return stop, nil
-}
+	return nil
+})
 
-// startSimulator starts a simulator with millisecond delays.
-func startSimulator(ctx context.Context, gates bool) (*sim.Server, error) {
+// startSimulator starts a simulator with millisecond delays. It runs until the process exits.
+func startSimulator(ctx context.Context, gates bool) (*backend, error) {
 	delays := sim.Delays{Schedule: time.Millisecond, Launch: time.Millisecond, Import: time.Millisecond, Hotplug: 10 * time.Millisecond, BackOff: 4 * time.Second,
 		Boot: time.Millisecond, Agent: time.Millisecond, Shutdown: 10 * time.Millisecond}
 	server, err := sim.Start(ctx, sim.Options{
@@ -132,14 +118,10 @@ func startSimulator(ctx context.Context, gates bool) (*sim.Server, error) {
 	if err != nil {
 		return nil, fmt.Errorf("simulator: %w", err)
 	}
-	return server, nil
-}
-
-func newSimulator(server *sim.Server) (*backend, error) {
 	b := &backend{
 		name: simulator, ephemeral: true, admin: server.RESTConfig(),
 		immediateClass: "standard", wffcClass: "local",
-		timeout: testwait.Timeout, quietPeriod: 100 * time.Millisecond,
+		quietPeriod:      100 * time.Millisecond,
 		expire:           func(k kind) { server.Faults().Expire(k.plural) },
 		accountNamespace: simAccountNamespace,
 		login: func(s *testNS, acct account) *client {
@@ -149,78 +131,24 @@ func newSimulator(server *sim.Server) (*backend, error) {
 		},
 		token: func(_ *testNS, acct account) string { return acct.name },
 	}
-	var err error
 	b.client, err = newClient(b.admin)
 	return b, err
 }
 
-// startLabs starts one lab with the gates on and one with them off.
-func startLabs() (stop func(passed bool) error, err error) {
-	dir, err := os.MkdirTemp("", "kubevirt-redfish-contract-")
+// labBackend takes the results of starting a lab or connecting to one.
+func labBackend(cluster *harness.Lab, err error) (*backend, error) {
 	if err != nil {
-		return func(bool) error { return nil }, fmt.Errorf("create lab state directory: %w", err)
+		return nil, err
 	}
-	stop = func(passed bool) error {
-		var stopErr error
-		for _, gates := range []string{"on", "off"} {
-			_, err := labCommand("down", "--state", filepath.Join(dir, gates), "--clean")
-			stopErr = errors.Join(stopErr, err)
-		}
-		if passed && stopErr == nil {
-			return os.RemoveAll(dir)
-		}
-		fmt.Fprintln(os.Stderr, "the labs' logs are in", dir)
-		return stopErr
-	}
-	kubeconfigs := map[string]string{}
-	for gates, nodes := range map[string]string{"on": "3", "off": "1"} {
-		kubeconfigs[gates], err = labCommand("up", "--state", filepath.Join(dir, gates), "--nodes", nodes, "--gates", gates)
-		if err != nil {
-			return stop, err
-		}
-	}
-	return stop, connectLabs(kubeconfigs["on"], kubeconfigs["off"], true)
-}
-
-// labCommand runs the lab command, which is in another Go module, and returns its output.
-func labCommand(args ...string) (string, error) {
-	_, file, _, _ := runtime.Caller(0)
-	command := exec.Command("go", append([]string{"run", "-C", filepath.Join(filepath.Dir(file), "../lab"), "./cmd/lab"}, args...)...)
-	var out bytes.Buffer
-	command.Stdout, command.Stderr = &out, os.Stderr
-	if err := command.Run(); err != nil {
-		return "", fmt.Errorf("lab %s: %w", args[0], err)
-	}
-	return strings.TrimSpace(out.String()), nil
-}
-
-// connectLabs sets the backends to running labs. An empty kubeconfig leaves its backend nil.
-func connectLabs(on, off string, ephemeral bool) error {
-	var err, errOff error
-	if on != "" {
-		backends.on, err = connectLab(on, ephemeral)
-	}
-	if off != "" {
-		backends.off, errOff = connectLab(off, ephemeral)
-	}
-	return errors.Join(err, errOff)
-}
-
-func connectLab(kubeconfig string, ephemeral bool) (*backend, error) {
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
-	if err != nil {
-		return nil, fmt.Errorf("kubeconfig: %w", err)
-	}
-	config.QPS, config.WarningHandler = -1, rest.NoWarnings{}
 	b := &backend{
-		name: lab, ephemeral: ephemeral, admin: config,
+		name: lab, ephemeral: cluster.Temporary, admin: cluster.Config,
 		immediateClass: "lab-rwo", wffcClass: "lab-local",
-		timeout: testwait.Timeout, quietPeriod: time.Second,
+		quietPeriod:      time.Second,
 		expire:           func(kind) {},
 		accountNamespace: "contract-" + strings.ToLower(rand.Text()[:6]),
 		login:            (*testNS).createServiceAccount,
 		token:            (*testNS).serviceAccountToken,
 	}
-	b.client, err = newClient(config)
+	b.client, err = newClient(b.admin)
 	return b, err
 }

@@ -1,7 +1,7 @@
 package contract
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -10,20 +10,20 @@ import (
 	"strings"
 
 	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // client is a raw HTTP client for one user, because the rows assert status codes, reasons and messages.
-type client struct {
-	http *http.Client
-	host string
-}
+type client struct{ api harness.Client }
 
 func newClient(config *rest.Config) (*client, error) {
 	c, err := rest.HTTPClientFor(config)
 	if err != nil {
 		return nil, fmt.Errorf("client: %w", err)
 	}
-	return &client{c, strings.TrimSuffix(config.Host, "/")}, nil
+	header := http.Header{"Accept": {"*/*"}} // virt-api rejects application/json for verbs without a response body
+	return &client{harness.Client{URL: strings.TrimSuffix(config.Host, "/"), Header: header, HTTP: c}}, nil
 }
 
 // Patch content types. An empty content type means plain JSON.
@@ -73,26 +73,9 @@ func readResponse(resp *http.Response) (response, error) {
 
 // send returns the response with its body unread, as watches need.
 func (c *client) send(ctx context.Context, method, path, contentType string, body any) (*http.Response, error) {
-	text, plain := body.(string)
-	if body != nil && !plain {
-		raw, err := json.Marshal(body)
-		if err != nil {
-			return nil, fmt.Errorf("%s %s: %w", method, path, err)
-		}
-		text = string(raw)
+	if text, isText := body.(string); isText {
+		body = harness.Raw(text)
 	}
-	request, err := http.NewRequestWithContext(ctx, method, c.host+path, bytes.NewReader([]byte(text)))
-	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w", method, path, err)
-	}
-	if contentType == "" {
-		contentType = "application/json"
-	}
-	request.Header.Set("Content-Type", contentType)
-	request.Header.Set("Accept", "*/*") // virt-api rejects application/json for verbs without a response body
-	resp, err := c.http.Do(request)
-	if err != nil {
-		return nil, fmt.Errorf("%s %s: %w", method, path, err)
-	}
-	return resp, nil
+	header := http.Header{"Content-Type": {cmp.Or(contentType, "application/json")}}
+	return c.api.With(header).Open(ctx, method+" "+path, body)
 }

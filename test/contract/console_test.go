@@ -12,6 +12,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -37,13 +38,13 @@ func (s *testNS) dialConsole(name, subresource string) (consoleClient, response)
 		header.Set("Authorization", "Bearer "+s.admin.BearerToken)
 	}
 	dialer := websocket.Dialer{TLSClientConfig: tlsConfig, Subprotocols: []string{consoleProtocol}}
-	conn, resp, err := dialer.DialContext(s.Context(), "wss"+strings.TrimPrefix(s.host, "https")+s.subresourcePath(vmis, name, subresource), header) //nolint:bodyclose // readResponse closes it
+	conn, resp, err := dialer.DialContext(s.Context(), "wss"+strings.TrimPrefix(s.api.URL, "https")+s.subresourcePath(vmis, name, subresource), header) //nolint:bodyclose // readResponse closes it
 	require.NotNil(s, resp, err)
 	result, err := readResponse(resp)
 	require.NoError(s, err)
 	if conn != nil {
 		s.Cleanup(func() { _ = conn.Close() })
-		require.NoError(s, conn.SetReadDeadline(time.Now().Add(s.timeout)))
+		require.NoError(s, conn.SetReadDeadline(time.Now().Add(harness.Timeout)))
 	}
 	return consoleClient{conn, s}, result
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"regexp"
 	"strconv"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	quantity "k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 type dataVolume struct {
@@ -138,7 +138,7 @@ func (i imageServer) pvcBound(s *testNS, name string) {
 
 func (i imageServer) progress(s *testNS, name string) {
 	var seen atomic.Bool
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := harness.Serve(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Length", strconv.Itoa(len(i.live)))
 		sent, _ := w.Write(i.live[:len(i.live)/2])
 		for ; !seen.Load() && s.Context().Err() == nil; sent++ { // trickle until the test has seen a percentage
@@ -148,7 +148,6 @@ func (i imageServer) progress(s *testNS, name string) {
 		}
 		_, _ = w.Write(i.live[sent:])
 	}))
-	s.Cleanup(server.Close)
 	s.createDV(name, dataVolume{url: server.URL})
 	percent := regexp.MustCompile(`^[1-9]\d?\.\d\d%$`)
 	s.eventually("progress", "percent", func() string {
@@ -222,12 +221,11 @@ func connectionRefused(s *testNS, name string) {
 
 func importRetried(s *testNS, name string) {
 	var ready atomic.Bool
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := harness.Serve(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !ready.Load() {
 			http.NotFound(w, r)
 		}
 	}))
-	s.Cleanup(server.Close)
 	s.createDV(name, dataVolume{url: server.URL})
 	s.waitImportMessage(name, `got 404`)
 	ready.Store(true)
@@ -354,12 +352,12 @@ func pvcNameTaken(s *testNS, name string) {
 
 func TestDataVolumeOverTLSWithCredentials(t *testing.T) {
 	s := gatesOn(t)
-	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := harness.NewServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if user, password, _ := r.BasicAuth(); user != "u" || password != "p" || r.Header.Get("X-A") != "1" || r.Header.Get("X-B") != "2" {
 			w.WriteHeader(http.StatusForbidden)
 		}
 	}))
-	t.Cleanup(server.Close)
+	server.StartTLS()
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	s.create(s.path(configMaps, ""), object{"metadata": object{"name": "ca"}, "data": object{"ca.pem": string(ca)}})
 	s.create(s.path(secrets, ""), object{"metadata": object{"name": "auth"}, "stringData": object{"accessKeyId": "u", "secretKey": "p"}})
@@ -389,33 +387,23 @@ func TestDataVolumeOverTLSWithCredentials(t *testing.T) {
 // imageServer serves ISO images.
 type imageServer struct {
 	url  string
-	live []byte
+	live harness.Image
 }
 
 // newImage returns a 3 MiB image with a GUEST-CONTENT header.
-func newImage(content string) []byte {
-	first := "GUEST-CONTENT " + content + "\n"
-	return append([]byte(first), make([]byte, 3*mebibyte-len(first))...)
+func newImage(content string) harness.Image {
+	image := harness.GuestImage(content)
+	return image.Padded(3*mebibyte - len(image))
 }
 
 func startImageServer(t *testing.T) imageServer {
 	t.Helper()
 	i := imageServer{live: newImage("live")}
-	media := map[string][]byte{
-		"/live.iso":           i.live,
-		"/installer.iso":      newImage("installer after=500ms then=reboot"),
-		"/installer-stay.iso": newImage("installer after=100ms then=stay"),
-		"/installer-off.iso":  newImage("installer after=100ms then=poweroff"),
-	}
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		content, ok := media[r.URL.Path]
-		if !ok {
-			http.NotFound(w, r)
-			return
-		}
-		http.ServeContent(w, r, r.URL.Path, time.Time{}, strings.NewReader(string(content))) // with Content-Length, so that progress is known
-	}))
-	t.Cleanup(server.Close)
-	i.url = server.URL
+	media := http.NewServeMux()
+	media.Handle("/live.iso", i.live)
+	media.Handle("/installer.iso", newImage("installer after=500ms then=reboot"))
+	media.Handle("/installer-stay.iso", newImage("installer after=100ms then=stay"))
+	media.Handle("/installer-off.iso", newImage("installer after=100ms then=poweroff"))
+	i.url = harness.Serve(t, media).URL
 	return i
 }

@@ -14,7 +14,7 @@ import (
 // labOnly returns a namespace on the lab, for behaviour that only the controllers rely on.
 func labOnly(t *testing.T) *testNS {
 	t.Helper()
-	if backends.on != nil && backends.on.name == simulator {
+	if requireBackend(t, withGates).name == simulator {
 		t.Skip("not on the simulator: it has no scheduler, PDBs or webhooks")
 	}
 	s := gatesOn(t)

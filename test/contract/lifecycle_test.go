@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestLifecycle(t *testing.T) {
@@ -131,7 +132,7 @@ func readyRenewed(s *testNS, name string) {
 	s.eventually("the condition", "true", func() string { return fmt.Sprint(since() != "") })
 	before := since()
 	isLaterSecond := func() bool { return time.Now().UTC().Format(time.RFC3339) > before }
-	require.Eventually(s, isLaterSecond, s.timeout, 50*time.Millisecond) // no event announces it
+	harness.Eventually(s, isLaterSecond) // no event announces it
 
 	s.merge(vms, name, object{"spec": object{"runStrategy": "Manual"}})
 	s.consistently("without a VMI", before, since)

@@ -16,6 +16,8 @@ import (
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	clientcache "k8s.io/client-go/tools/cache"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // kind identifies an API resource.
@@ -151,7 +153,7 @@ func (s *testNS) normalize(resp response, name string) string {
 // eventually waits until got returns want. It checks again whenever a cached object changes.
 func (s *testNS) eventually(description, want string, got func() string) {
 	s.Helper()
-	timer := time.NewTimer(s.timeout)
+	timer := time.NewTimer(harness.Timeout)
 	defer timer.Stop()
 	for {
 		changed := s.changed()

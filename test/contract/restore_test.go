@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestRestore(t *testing.T) {
@@ -104,10 +106,10 @@ func (i imageServer) restoredInPlace(s *testNS, name string) {
 	s.snapshot(name)
 	s.startRestore(name, false, object{"volumeRestorePolicy": "InPlace"})
 	// virt-controller does not notice that the old PVC is gone until the restore changes.
-	require.Eventually(s, func() bool {
+	poll.Until(s, func() bool {
 		resp, err := s.do(s.Context(), http.MethodPatch, s.path(restores, name), mergePatch, annotated("wake", time.Now().String()))
 		return err == nil && resp.body.text("status", "complete") == "true"
-	}, s.timeout, s.quietPeriod)
+	}, harness.Timeout, s.quietPeriod)
 	require.Equal(s, name, templateVolume(s.get(vms, name), "cd").text("persistentVolumeClaim", "claimName"))
 	require.NotEqual(s, before.uid(), s.get(pvcs, name).uid())
 	s.eventually("the DataVolume owns the new PVC", ownerUID(before), func() string {

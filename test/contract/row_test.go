@@ -1,7 +1,7 @@
 package contract
 
 import (
-	"context"
+	_ "embed"
 	"flag"
 	"fmt"
 	"os"
@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	_ "embed"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // minRows is the minimum number of rows that run on both backends.
@@ -52,26 +52,15 @@ func (s *testNS) runRow(check func(s *testNS)) {
 	check(s)
 }
 
-func TestMain(m *testing.M) { os.Exit(run(m)) }
+func TestMain(m *testing.M) { os.Exit(harness.Main(func() int { return run(m) })) }
 
 func run(m *testing.M) int {
 	flag.Parse()
 	_ = flag.Set("test.parallel", "16") // the rows mostly wait
-	stop, err := startBackends(context.Background())
-	code := 1
-	if err == nil {
-		code = m.Run()
-	} else {
-		fmt.Fprintln(os.Stderr, "starting the backends:", err)
+	if code := m.Run(); code != 0 {
+		return code
 	}
-	if code == 0 {
-		code = checkRowCount()
-	}
-	if err := stop(code == 0); err != nil {
-		fmt.Fprintln(os.Stderr, "stopping the backends:", err)
-		return 1
-	}
-	return code
+	return checkRowCount()
 }
 
 //go:embed README.md
@@ -81,14 +70,14 @@ var sharedRows = regexp.MustCompile(`(\d+) shared rows`)
 
 // checkRowCount fails a full run whose number of rows differs from the one in README.md.
 func checkRowCount() int {
-	if flag.Lookup("test.run").Value.String() != "" || flag.Lookup("test.skip").Value.String() != "" || testing.Short() || backends.on == nil || backends.off == nil {
+	if flag.Lookup("test.run").Value.String() != "" || flag.Lookup("test.skip").Value.String() != "" || testing.Short() || len(backends) < len(gateSettings) {
 		return 0
 	}
 	documented := 0
 	if m := sharedRows.FindStringSubmatch(readme); m != nil {
 		documented, _ = strconv.Atoi(m[1]) // digits
 	}
-	fmt.Printf("%s: %d shared rows, %d on one backend only\n", backends.on.name, rowCount.ran, rowCount.excepted)
+	fmt.Printf("%s: %d shared rows, %d on one backend only\n", backends[withGates].name, rowCount.ran, rowCount.excepted)
 	if rowCount.ran != documented || documented < minRows {
 		fmt.Printf("README.md states %d shared rows; at least %d are needed\n", documented, minRows)
 		return 1

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // event is one line of a watch.
@@ -59,7 +61,7 @@ func (w *stream) next() event {
 	select {
 	case e := <-w.events:
 		return e
-	case <-time.After(w.s.timeout):
+	case <-time.After(harness.Timeout):
 		require.Fail(w.s, "no event")
 	}
 	return event{}

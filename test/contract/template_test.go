@@ -4,9 +4,10 @@ import (
 	"context"
 	"net/http"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func withUSBDisk(architecture string) vmSpec {
@@ -65,7 +66,7 @@ func TestAdmittedTemplate(t *testing.T) {
 
 // TestGateDisabledLater changes the whole cluster, so it is not parallel.
 func TestGateDisabledLater(t *testing.T) {
-	b := requireBackend(t, backends.on, labKubeconfigVariable)
+	b := requireBackend(t, withGates)
 	if !b.ephemeral {
 		t.Skip("it would disturb other users of this lab")
 	}
@@ -96,8 +97,8 @@ func (s *testNS) setDisabledGates(gates ...string) {
 	resp, err := s.do(ctx, http.MethodPatch, "/apis/kubevirt.io/v1/namespaces/kubevirt/kubevirts/kubevirt", mergePatch, patch)
 	require.NoError(s, err)
 	require.Equal(s, http.StatusOK, resp.code, resp)
-	require.Eventually(s, func() bool {
+	harness.Eventually(s, func() bool {
 		resp, err := s.do(ctx, http.MethodPost, s.path(vms, "")+"?dryRun=All", "", s.newVM("probe", vmSpec{cd: emptyTray}))
 		return err == nil && (resp.code == http.StatusCreated) == (len(gates) == 0)
-	}, s.timeout, 20*time.Millisecond)
+	})
 }

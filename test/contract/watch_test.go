@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // isolatedNamespace gives a row its own namespace, so that its watches see no other row's objects.
@@ -164,10 +164,10 @@ func watchPastUnmatchedChange(s *testNS, allowBookmarks bool) *stream {
 
 func watchBookmark(s *testNS) {
 	var e event
-	poll.Until(s, func() bool { // a busy API server may end a watch before its bookmark is sent
+	harness.Eventually(s, func() bool { // a busy API server may end a watch before its bookmark is sent
 		e = watchPastUnmatchedChange(s, true).next()
 		return e.Type != ""
-	}, s.timeout, 0)
+	})
 	bookmark := e.Object
 	require.Equal(s, "BOOKMARK Secret v1", e.Type+" "+bookmark.text("kind")+" "+bookmark.text("apiVersion"))
 	require.Empty(s, bookmark.text("metadata", "annotations"))

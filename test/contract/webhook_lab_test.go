@@ -8,11 +8,10 @@ import (
 	"net/http/httptest"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var webhooks = kind{"admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations"}
@@ -28,8 +27,8 @@ func (s *testNS) registerWebhook(policy string) (*guard, *httptest.Server) {
 	s.Helper()
 	g := &guard{requests: make(chan object, 100)}
 	g.response.Store(&object{"allowed": true})
-	server := httptest.NewTLSServer(g)
-	s.Cleanup(server.Close)
+	server := harness.NewServer(s, g)
+	server.StartTLS()
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	name := "contract-" + s.name
 	s.create(webhooks.clusterPath(""), object{"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration", "metadata": object{"name": name},
@@ -60,7 +59,7 @@ func (g *guard) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (g *guard) waitUntilCalled(s *testNS, pod string) object {
 	s.Helper()
 	var request object
-	poll.Until(s, func() bool {
+	harness.Eventually(s, func() bool {
 		s.evict(pod, object{"dryRun": []any{"All"}})
 		select {
 		case request = <-g.requests:
@@ -68,7 +67,7 @@ func (g *guard) waitUntilCalled(s *testNS, pod string) object {
 		default:
 			return false
 		}
-	}, s.timeout, 100*time.Millisecond)
+	})
 	return request
 }
 
