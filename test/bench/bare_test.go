@@ -6,19 +6,16 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"path/filepath"
 	"strconv"
 	"testing"
 
-	"github.com/stretchr/testify/require"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // startBare starts the baseline server, which serves bodies by path.
 func startBare(b *testing.B, pair keyPair, bodies map[string][]byte) (*process, string) {
 	b.Helper()
-	file := filepath.Join(b.TempDir(), "bodies.json")
-	require.NoError(b, os.WriteFile(file, encode(bodies), 0o600))
-	p := startRole(b, "bare", pair.certificate, pair.key, file)
+	p := startRole(b, "bare", pair.certificate, pair.key, harness.File(b, string(encode(bodies))))
 	var address string
 	p.readReport(b, &address)
 	return p, address

@@ -4,15 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"net/http/httptest"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"testing"
 	"time"
 
@@ -20,11 +14,11 @@ import (
 	"golang.org/x/sync/errgroup"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/clientcmd"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -57,10 +51,7 @@ func runBurst(b *testing.B, count int) burstCost {
 	b.Helper()
 	p, kubeconfig, stop := startOnSimulator(b)
 	defer stop()
-	images := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "a.iso", time.Unix(1, 0), strings.NewReader("GUEST-CONTENT live\n"))
-	}))
-	defer images.Close()
+	image := harness.ServeImage(b, "live")
 	clients := make([]*systemClient, count)
 	for i := range clients {
 		clients[i] = p.connectSystem(b, burstNamespace, 4*i+1)
@@ -76,7 +67,7 @@ func runBurst(b *testing.B, count int) burstCost {
 	var forceOffs []time.Duration
 	fencing.Go(func() (err error) { forceOffs, err = fence.forceOffUntil(ctx); return err })
 	for _, c := range clients {
-		requests.Go(func() error { return c.bootImage(ctx, images.URL+"/a.iso") })
+		requests.Go(func() error { return c.bootImage(ctx, image) })
 	}
 	require.NoError(b, requests.Wait())
 	answered := time.Since(startTime)
@@ -94,52 +85,34 @@ func runBurst(b *testing.B, count int) burstCost {
 // startOnSimulator starts the simulator and the server as separate processes.
 func startOnSimulator(b *testing.B) (p *product, kubeconfig string, stop func()) {
 	b.Helper()
-	path, err := binary()
-	require.NoError(b, err)
-	kubeconfig = filepath.Join(b.TempDir(), "kubeconfig")
-	simulator := start(b, exec.Command(path, "simulate", "--vms", strconv.Itoa(4*maxBurst), "--listen", freeAddress(b), "--kubeconfig-out", kubeconfig))
-	_, err = simulator.stdout.ReadString('\n')
-	require.NoError(b, err, "the simulator ended early")
+	simulator, kubeconfig := startSimulator(b, 4*maxBurst)
 	config := writeConfig(b, []string{burstNamespace, otherNamespace}, newKeyPair(b))
 	text, err := os.ReadFile(config)
 	require.NoError(b, err)
 	require.NoError(b, os.WriteFile(config, append(text, "datavolume: {sources: {networks: [127.0.0.1/32]}}\n"...), 0o600))
 	p = startProduct(b, "--config", config, "--kubeconfig", kubeconfig)
-	p.waitReady(b)
-	return p, kubeconfig, func() { p.stop(); simulator.stop() }
+	return p, kubeconfig, func() { p.Kill(); simulator.Kill() }
 }
 
 // systemClient has a connection of its own, as each installer would.
 type systemClient struct {
-	http    *http.Client
-	systems string
-	index   int
+	client    harness.Client
+	namespace string
+	index     int
 }
 
 func (p *product) connectSystem(b *testing.B, namespace string, index int) *systemClient {
 	b.Helper()
-	transport := p.client.Transport.(*http.Transport).Clone()
-	b.Cleanup(transport.CloseIdleConnections)
-	c := &systemClient{&http.Client{Transport: transport}, "https://" + p.address + "/redfish/v1/Systems/" + namespace, index}
+	c := &systemClient{p.client.KeepAlive(b).As(userAll, password), namespace, index}
 	require.NoError(b, c.send(b.Context(), http.MethodGet, "", ""))
 	return c
 }
 
 func (c *systemClient) send(ctx context.Context, method, path, body string) error {
-	r, err := http.NewRequestWithContext(ctx, method, fmt.Sprintf("%s.vm-%05d%s", c.systems, c.index, path), strings.NewReader(body))
-	if err != nil {
-		return err
-	}
-	r.SetBasicAuth(userAll, password)
-	r.Header.Set("Content-Type", "application/json")
-	response, err := c.http.Do(r)
-	if err != nil {
-		return err
-	}
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	if response.StatusCode >= http.StatusMultipleChoices {
-		return fmt.Errorf("%s %s: %s: %s", method, r.URL.Path, response.Status, text)
+	request := fmt.Sprintf("%s /redfish/v1/Systems/%s.vm-%05d%s", method, c.namespace, c.index, path)
+	response, err := c.client.Send(ctx, request, harness.Raw(body))
+	if response.Status >= http.StatusMultipleChoices {
+		return fmt.Errorf("%s: %d: %s", request, response.Status, response.Text)
 	}
 	return err
 }
@@ -171,7 +144,7 @@ func (c *systemClient) forceOffUntil(ctx context.Context) (times []time.Duration
 
 func watchVMIs(b *testing.B, kubeconfig string) watch.Interface {
 	b.Helper()
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+	config, err := harness.ReadKubeconfig(kubeconfig)
 	require.NoError(b, err)
 	virt, err := kubevirt.NewForConfig(config)
 	require.NoError(b, err)

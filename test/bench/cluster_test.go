@@ -6,30 +6,28 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"strconv"
 	"testing"
 
-	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/tools/clientcmd"
-	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // startCluster starts a stub API server for the fleet and returns its kubeconfig.
 func startCluster(b *testing.B, m fleet) (kubeconfig string) {
 	b.Helper()
-	kubeconfig = filepath.Join(b.TempDir(), "kubeconfig")
-	var ready bool
-	startRole(b, "cluster", kubeconfig, strconv.Itoa(m.count), strconv.Itoa(m.namespaces)).readReport(b, &ready)
-	require.True(b, ready)
-	return kubeconfig
+	config := &rest.Config{BearerToken: "bench"}
+	cluster := startRole(b, "cluster", strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
+	cluster.readReport(b, &config.Host)
+	cluster.readReport(b, &config.CAData)
+	return harness.KubeconfigFile(b, config)
 }
 
 // serveCluster is the stub API server role. It serves paginated lists of pre-encoded objects over HTTP/2, and idle
-// watches.
+// watches. It reports its URL and its certificate.
 func serveCluster(ctx context.Context, args []string, report func(any)) {
-	m := parseFleet(args[1:])
+	m := parseFleet(args)
 	router := http.NewServeMux()
 	for _, k := range []kind{vmKind, vmiKind} {
 		objects := m.objects(k)
@@ -47,8 +45,8 @@ func serveCluster(ctx context.Context, args []string, report func(any)) {
 	server := httptest.NewUnstartedServer(router)
 	server.EnableHTTP2 = true
 	server.StartTLS()
-	must(writeKubeconfig(args[0], server))
-	report(true)
+	report(server.URL)
+	report(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
 	<-ctx.Done()
 	server.CloseClientConnections()
 }
@@ -94,19 +92,4 @@ func encodePage(objects [][]byte, from, limit int) []byte {
 		text = append(text, objects[i]...)
 	}
 	return append(text, "]}"...)
-}
-
-func writeKubeconfig(path string, server *httptest.Server) error {
-	const name = "bench"
-	c := clientcmdapi.NewConfig()
-	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	c.Clusters[name] = &clientcmdapi.Cluster{Server: server.URL, CertificateAuthorityData: ca}
-	c.AuthInfos[name] = &clientcmdapi.AuthInfo{Token: "bench"}
-	c.Contexts[name] = &clientcmdapi.Context{Cluster: name, AuthInfo: name}
-	c.CurrentContext = name
-	text, err := clientcmd.Write(*c)
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(path, text, 0o600)
 }

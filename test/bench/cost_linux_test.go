@@ -18,7 +18,7 @@ func (p *process) cpu(b *testing.B) time.Duration {
 	b.Helper()
 	const scheduled = 2 // CPUCLOCK_SCHED: see clock_getcpuclockid(3)
 	var spent syscall.Timespec
-	_, _, errno := syscall.Syscall(syscall.SYS_CLOCK_GETTIME, uintptr(^p.pid<<3|scheduled), uintptr(unsafe.Pointer(&spent)), 0)
+	_, _, errno := syscall.Syscall(syscall.SYS_CLOCK_GETTIME, uintptr(^p.PID()<<3|scheduled), uintptr(unsafe.Pointer(&spent)), 0)
 	require.Zero(b, errno)
 	return time.Duration(spent.Nano())
 }
@@ -26,7 +26,7 @@ func (p *process) cpu(b *testing.B) time.Duration {
 // memory returns a field of /proc/PID/status in bytes. VmHWM is the peak RSS.
 func (p *process) memory(b *testing.B, name string) int {
 	b.Helper()
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.pid))
+	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.PID()))
 	require.NoError(b, err)
 	_, rest, found := strings.Cut(string(text), name+":")
 	require.True(b, found, name)

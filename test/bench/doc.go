@@ -3,7 +3,7 @@
 // depend on the hardware and are only printed.
 //
 // Each measured server is a separate process: the real binary, or this test binary re-executed in a role. The package
-// may import anything that is not internal.
+// may import the harness and anything that is not internal.
 //
 // Read first: role (child processes), fleet (synthetic VMs), load (the client).
 package bench

@@ -15,12 +15,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -38,7 +37,6 @@ const (
 func BenchmarkResident(b *testing.B) {
 	m := fleet{count: 1000, namespaces: 4}
 	p := startProduct(b, "--config", writeConfig(b, m.allNamespaces(), newKeyPair(b)), "--kubeconfig", startCluster(b, m))
-	p.waitReady(b)
 	requests := [][]byte{encodeGet("/redfish/v1/Systems", userAll)}
 	for i := range m.count {
 		requests = append(requests, encodeGet(m.systemPath(i), userAll))
@@ -109,7 +107,7 @@ func liveHeap() uint64 {
 
 // newService wires backend, accounts and service as the binary does.
 func newService(kubeconfig string, namespaces []string) (*redfish.Service, *kubevirt.Backend) {
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+	config, err := harness.ReadKubeconfig(kubeconfig)
 	must(err)
 	chassis := make([]auth.Chassis, len(namespaces))
 	for i, namespace := range namespaces {
@@ -140,7 +138,7 @@ func BenchmarkAllocations(b *testing.B) {
 	var running sync.WaitGroup
 	running.Go(func() { backend.Run(ctx) })
 	defer func() { stop(); running.Wait() }()
-	poll.Until(b, backend.Ready, startTimeout, pollInterval)
+	harness.Eventually(b, backend.Ready)
 	for name, authorize := range map[string]func(*http.Request){
 		"Basic auth": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
 		"token":      func(r *http.Request) { r.Header.Set("X-Auth-Token", createSession(b, service)) },

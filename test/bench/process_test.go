@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // role is the main function of a child process. It sends values to its parent with report and returns when ctx ends.
@@ -23,14 +25,13 @@ const roleVariable = "KUBEVIRT_REDFISH_BENCH_ROLE"
 func TestMain(m *testing.M) {
 	run, isChild := roles[os.Getenv(roleVariable)]
 	if !isChild {
-		code := m.Run()
+		code := harness.Main(m.Run)
 		printTable(os.Stdout)
-		_ = os.RemoveAll(buildDir)
 		os.Exit(code)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	go func() {
-		_, _ = io.Copy(io.Discard, os.Stdin) // until the parent closes it or is gone
+		_, _ = io.Copy(io.Discard, os.Stdin) // until the parent is gone
 		cancel()
 	}()
 	run(ctx, os.Args[1:], func(value any) { must(json.NewEncoder(os.Stdout).Encode(value)) })
@@ -39,40 +40,29 @@ func TestMain(m *testing.M) {
 
 // process is a running child.
 type process struct {
-	pid    int
+	*harness.Process
 	stdout *bufio.Reader
-	stdin  io.Closer
-	stop   func()
 }
 
-// startRole re-executes this binary in a role. It runs until stop is called or the benchmark ends.
+// startRole re-executes this binary in a role. It runs until it is killed or the benchmark ends.
 func startRole(b *testing.B, name string, args ...string) *process {
 	b.Helper()
-	cmd := exec.Command(os.Args[0], args...)
-	cmd.Env = append(os.Environ(), roleVariable+"="+name)
+	cmd := harness.Host(roleVariable+"="+name).Command(b.Context(), os.Args[0], args...)
 	cmd.Stderr = os.Stderr
 	return start(b, cmd)
 }
 
 func start(b *testing.B, cmd *exec.Cmd) *process {
 	b.Helper()
-	stdin, err := cmd.StdinPipe()
+	_, err := cmd.StdinPipe() // a role ends with its standard input
 	require.NoError(b, err)
-	stdout, err := cmd.StdoutPipe()
+	// Unlike cmd.StdoutPipe, this pipe can be read after the child has exited.
+	stdout, childEnd, err := os.Pipe()
 	require.NoError(b, err)
-	require.NoError(b, cmd.Start())
-	p := &process{pid: cmd.Process.Pid, stdout: bufio.NewReader(stdout), stdin: stdin}
-	stopped := false
-	p.stop = func() {
-		if !stopped {
-			stopped = true
-			_ = stdin.Close()
-			_ = cmd.Process.Signal(os.Interrupt)
-			_ = cmd.Wait() // the exit status after an interrupt is irrelevant
-		}
-	}
-	b.Cleanup(p.stop)
-	return p
+	b.Cleanup(func() { _ = stdout.Close() })
+	defer func() { _ = childEnd.Close() }()
+	cmd.Stdout = childEnd
+	return &process{harness.Start(b, cmd), bufio.NewReader(stdout)}
 }
 
 // readReport decodes the next value that the child reports.

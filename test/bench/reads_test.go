@@ -43,7 +43,6 @@ func BenchmarkReads(b *testing.B) {
 		m := fleet{count: count, namespaces: 4}
 		pair := newKeyPair(b)
 		p := startProduct(b, "--config", writeConfig(b, m.allNamespaces(), pair), "--kubeconfig", startCluster(b, m))
-		p.waitReady(b)
 		cases := map[string]readCase{
 			"system": {"GET of a system", m.systemPath(0), userAll, 2000, 1.4, ""},
 			"token":  {"GET of a system with a token", m.systemPath(0), userAll, 2000, 1.4, p.logIn(b)},
@@ -52,9 +51,7 @@ func BenchmarkReads(b *testing.B) {
 		}
 		bodies := map[string][]byte{}
 		for _, c := range cases {
-			status, body := p.do(b, http.MethodGet, c.path, c.user, "")
-			require.Equal(b, http.StatusOK, status)
-			bodies["/"+c.user+c.path] = body
+			bodies["/"+c.user+c.path] = []byte(p.client.As(c.user, password).Get(b, c.path).Text)
 		}
 		require.Greater(b, len(bodies["/"+userAll+cases["system"].path]), minSystemSize)
 		bare, address := startBare(b, pair, bodies)
@@ -73,8 +70,8 @@ func BenchmarkReads(b *testing.B) {
 				}
 			})
 		}
-		p.stop()
-		bare.stop()
+		p.Kill()
+		bare.Kill()
 	}
 }
 

@@ -1,14 +1,9 @@
 package bench
 
 import (
-	"bufio"
-	"bytes"
 	"encoding/json"
-	"io"
 	"math"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -25,14 +21,11 @@ import (
 // write is followed by one POST, for its Event.
 func BenchmarkCalls(b *testing.B) {
 	const (
-		user           = "admin" // the default user of --simulate
 		systemPath     = "/redfish/v1/Systems/cp1.node-1"
 		readsPerChange = 2
 	)
-	secret := filepath.Join(b.TempDir(), "password")
-	require.NoError(b, os.WriteFile(secret, []byte(password), 0o600))
-	p := startProduct(b, "--simulate", "--admin-password-file", secret)
-	p.waitReady(b)
+	p := startProduct(b, "--simulate", "--admin-password-file", harness.File(b, password))
+	admin := p.client.As("admin", password) // the default user of --simulate
 	p.waitIdle(b)
 	countRequests := func(events int, do func()) int {
 		before, posts := p.apiRequests(b), p.apiRequestsWith(b, `method="POST"`)
@@ -40,9 +33,9 @@ func BenchmarkCalls(b *testing.B) {
 		poll.Until(b, func() bool { return p.apiRequestsWith(b, `method="POST"`) >= posts+events }, time.Minute, time.Millisecond)
 		return p.apiRequests(b) - before - events
 	}
-	requireCount(b, "API calls of polling a running system", 0, countRequests(0, func() { p.pollSystem(b, user, "cp1.node-0", "On") }))
+	requireCount(b, "API calls of polling a running system", 0, countRequests(0, func() { pollSystem(b, admin, "cp1.node-0", "On") }))
 	var elapsed time.Duration
-	reads := countRequests(0, func() { elapsed = p.pollSystem(b, user, "cp1.node-1", "Off") })
+	reads := countRequests(0, func() { elapsed = pollSystem(b, admin, "cp1.node-1", "Off") })
 	require.Positive(b, reads, "Off is confirmed")
 	checkRatio(b, "API calls of polling a stopped system / seconds begun", float64(reads)/math.Ceil(elapsed.Seconds()), 1)
 	for _, reset := range []struct {
@@ -50,16 +43,15 @@ func BenchmarkCalls(b *testing.B) {
 		wantRequests         int
 	}{{"ForceOff", "Off", 2}, {"On", "On", 3}, {"On", "On", 2}, {"ForceRestart", "On", 3}, {"GracefulShutdown", "Off", 3}} {
 		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(reset.wantRequests-readsPerChange, func() {
-			status, body := p.do(b, http.MethodPost, systemPath+"/Actions/ComputerSystem.Reset", user, `{"ResetType":"`+reset.resetType+`"}`)
-			require.Equal(b, http.StatusNoContent, status, string(body))
+			response := admin.Do(b, "POST "+systemPath+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": reset.resetType})
+			require.Equal(b, http.StatusNoContent, response.Status, response.Text)
 		}))
 		poll.Until(b, func() bool {
 			var system struct {
 				PowerState string
 				Status     struct{ Conditions []any }
 			}
-			_, body := p.do(b, http.MethodGet, systemPath, user, "")
-			require.NoError(b, json.Unmarshal(body, &system))
+			require.NoError(b, json.Unmarshal([]byte(admin.Get(b, systemPath).Text), &system))
 			return system.PowerState == reset.wantState && len(system.Status.Conditions) == 0 // no longer shutting down
 		}, time.Minute, pollInterval)
 	}
@@ -72,15 +64,14 @@ func BenchmarkCalls(b *testing.B) {
 	} {
 		p.waitIdle(b)
 		requireCount(b, "API calls of "+change.label, change.wantRequests, countRequests(change.wantRequests-readsPerChange, func() {
-			status, body := p.do(b, change.method, systemPath+change.path, user, change.body)
-			require.Less(b, status, http.StatusMultipleChoices, string(body))
+			admin.Must(b, change.method+" "+systemPath+change.path, harness.Raw(change.body))
 		}))
 	}
 	b.ReportMetric(0, "ns/op")
 }
 
 // pollSystem has several clients read a system without pause for a few seconds, and returns how long that took.
-func (p *product) pollSystem(b *testing.B, user, id, wantState string) time.Duration {
+func pollSystem(b *testing.B, client harness.Client, id, wantState string) time.Duration {
 	b.Helper()
 	const clients, duration = 8, 3500 * time.Millisecond
 	start := time.Now()
@@ -88,9 +79,9 @@ func (p *product) pollSystem(b *testing.B, user, id, wantState string) time.Dura
 	for range clients {
 		wg.Go(func() {
 			for time.Since(start) < duration {
-				_, body := p.do(b, http.MethodGet, "/redfish/v1/Systems/"+id, user, "")
-				if !bytes.Contains(body, []byte(`"PowerState":"`+wantState+`"`)) {
-					b.Errorf("%s is not %s: %s", id, wantState, body)
+				system, err := client.Send(b.Context(), "GET /redfish/v1/Systems/"+id, nil)
+				if err != nil || system.Body["PowerState"] != wantState {
+					b.Errorf("%s is not %s: %v: %s", id, wantState, err, system.Text)
 					return
 				}
 			}
@@ -108,7 +99,7 @@ func (p *product) waitIdle(b *testing.B) {
 		before := settled
 		settled = p.apiRequests(b)
 		return settled == before
-	}, startTimeout, 2*time.Second)
+	}, harness.Timeout, 2*time.Second)
 }
 
 // apiRequests returns the number of requests sent to the API server so far.
@@ -120,15 +111,10 @@ func (p *product) apiRequests(b *testing.B) int {
 // apiRequestsWith counts only the requests whose metric has the label.
 func (p *product) apiRequestsWith(b *testing.B, label string) int {
 	b.Helper()
-	response, err := p.client.Get("http://" + p.metrics + "/metrics")
-	require.NoError(b, err)
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(b, err)
 	var sum int
-	for lines := bufio.NewScanner(bytes.NewReader(text)); lines.Scan(); {
-		if strings.HasPrefix(lines.Text(), "kubevirt_redfish_api_requests_total{") && strings.Contains(lines.Text(), label) {
-			fields := strings.Fields(lines.Text())
+	for line := range strings.Lines(p.metrics.Get(b, "/metrics").Text) {
+		if strings.HasPrefix(line, "kubevirt_redfish_api_requests_total{") && strings.Contains(line, label) {
+			fields := strings.Fields(line)
 			n, err := strconv.Atoi(fields[len(fields)-1])
 			require.NoError(b, err)
 			sum += n

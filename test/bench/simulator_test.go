@@ -3,7 +3,6 @@ package bench
 import (
 	"context"
 	"encoding/json"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -13,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
-	"k8s.io/client-go/tools/clientcmd"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -54,26 +53,32 @@ func BenchmarkSimulator(b *testing.B) {
 	checkRatio(b, label+": peak RSS / 600 MiB", median(peak)/maxSimulatorRSS, 1)
 }
 
+// startSimulator runs the simulate command, and waits until it is ready.
+func startSimulator(b *testing.B, vms int) (p *process, kubeconfig string) {
+	b.Helper()
+	kubeconfig = filepath.Join(b.TempDir(), "kubeconfig")
+	p = start(b, productCommand(b, "simulate", "--vms", strconv.Itoa(vms), "--listen", harness.FreeAddress(b), "--kubeconfig-out", kubeconfig))
+	_, err := p.stdout.ReadString('\n') // it prints its address when ready
+	require.NoError(b, err, "the simulator ended early")
+	return p, kubeconfig
+}
+
 func simulateOnce(b *testing.B) startupCost {
 	b.Helper()
-	path, err := binary()
-	require.NoError(b, err)
-	kubeconfig := filepath.Join(b.TempDir(), "kubeconfig")
+	harness.Product(b) // builds it outside the measured time
 	startTime := time.Now()
-	p := start(b, exec.Command(path, "simulate", "--vms", strconv.Itoa(simulatedVMs), "--listen", freeAddress(b), "--kubeconfig-out", kubeconfig))
-	_, err = p.stdout.ReadString('\n') // it prints its address when ready
-	require.NoError(b, err, "the simulator ended early")
+	p, kubeconfig := startSimulator(b, simulatedVMs)
 	measured := startupCost{cpu: p.cpu(b), wall: time.Since(startTime)}
 	require.Equal(b, map[string]int{"": simulatedVMs / 2, "Running": simulatedVMs / 2}, countPhases(b, kubeconfig))
 	measured.peak = p.memory(b, "VmHWM")
-	p.stop()
+	p.Kill()
 	return measured
 }
 
 // countPhases counts VMs by the phase of their VMI, or "" if they have none.
 func countPhases(b *testing.B, kubeconfig string) map[string]int {
 	b.Helper()
-	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
+	config, err := harness.ReadKubeconfig(kubeconfig)
 	require.NoError(b, err)
 	virt, err := kubevirt.NewForConfig(config)
 	require.NoError(b, err)
@@ -124,7 +129,7 @@ func BenchmarkPowerOn(b *testing.B) {
 
 func waitForEvent(b *testing.B, watcher watch.Interface, matches func(watch.Event) bool) {
 	b.Helper()
-	ctx, cancel := context.WithTimeout(b.Context(), startTimeout)
+	ctx, cancel := context.WithTimeout(b.Context(), harness.Timeout)
 	defer cancel()
 	for {
 		select {

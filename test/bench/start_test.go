@@ -75,9 +75,8 @@ func startOnce(b *testing.B, config, cluster string) startupCost {
 	b.Helper()
 	startTime := time.Now()
 	p := startProduct(b, "--config", config, "--kubeconfig", cluster)
-	p.waitReady(b)
 	cost := startupCost{p.cpu(b), time.Since(startTime), p.memory(b, "VmHWM")}
-	p.stop()
+	p.Kill()
 	return cost
 }
 
@@ -87,7 +86,7 @@ func measureDecoding(b *testing.B, m fleet) time.Duration {
 	reference := startRole(b, "decode", strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
 	var cost time.Duration
 	reference.readReport(b, &cost)
-	reference.stop()
+	reference.Kill()
 	require.Positive(b, cost)
 	return cost
 }
