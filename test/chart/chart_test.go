@@ -9,7 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
+
+func TestMain(m *testing.M) { os.Exit(harness.Main(m.Run)) }
 
 func TestLint(t *testing.T) {
 	out, log, err := helm(t, "", "lint", "--strict", "--kube-version=1.30.0", setImage, chartDir)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/base64"
 	"os"
-	"os/exec"
 	"strings"
 	"testing"
 
@@ -16,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -39,8 +39,7 @@ func helm(t *testing.T, values string, args ...string) (stdout, stderr string, e
 		t.Skip("HELM is not set; run make test-chart")
 	}
 	var out, log strings.Builder
-	cmd := exec.CommandContext(t.Context(), os.Getenv("HELM"), append(args, "--values=-")...)
-	cmd.Env = []string{"HOME=" + t.TempDir(), "KUBECONFIG=" + os.DevNull}
+	cmd := harness.Isolated(t, "KUBECONFIG="+os.DevNull).In("").Command(t.Context(), os.Getenv("HELM"), append(args, "--values=-")...)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(values), &out, &log
 	err = cmd.Run()
 	return out.String(), log.String(), err

@@ -1,9 +1,6 @@
 package chart
 
 import (
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,6 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -222,9 +221,6 @@ rbac: {clusterWide: false, vmCredentialNamespaces: ["0x1f"]}`, map[string]string
 
 func TestValuesRenderValidObjectsAndConfiguration(t *testing.T) {
 	render(t, "") // skips without Helm
-	binary := filepath.Join(t.TempDir(), "kubevirt-redfish")
-	output, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", binary, "../../cmd/kubevirt-redfish").CombinedOutput()
-	require.NoError(t, err, "%s", output)
 	for name, tt := range renderings {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -234,10 +230,7 @@ func TestValuesRenderValidObjectsAndConfiguration(t *testing.T) {
 			}
 			requireValidTypes(t, all)
 			if text := all.configText(t); text != nil {
-				file := filepath.Join(t.TempDir(), "config.yaml")
-				require.NoError(t, os.WriteFile(file, text, 0o600))
-				output, err := exec.CommandContext(t.Context(), binary, "config", "check", file).CombinedOutput()
-				require.NoError(t, err, "%s", output)
+				harness.Product(t).Start(t, nil, "config", "check", harness.File(t, string(text))).Finish(t, 0)
 			}
 		})
 	}

@@ -3,10 +3,11 @@ package conformance_test
 import (
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // eventAssertions cover events and discovery.
@@ -34,8 +35,7 @@ const (
 // subscription returns the body that the validator sends, with a receiver that runs until the test ends.
 func subscription(t *testing.T, protocol string) map[string]string {
 	t.Helper()
-	receiver := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
-	t.Cleanup(receiver.Close)
+	receiver := harness.Serve(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	return map[string]string{"Context": "validator", "Protocol": protocol, "Destination": receiver.URL + "/events"}
 }
 
@@ -55,11 +55,7 @@ func checkUnsupportedProtocol(t *testing.T, s *testEnv) {
 // openStream opens an SSE stream, which is closed at the end of the test.
 func (s *testEnv) openStream(t *testing.T, header http.Header) *http.Response {
 	t.Helper()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, s.URL+streamURI, nil)
-	require.NoError(t, err)
-	r.Header = header.Clone()
-	r.Header.Set("Accept", "text/event-stream")
-	response, err := s.Client().Do(r)
+	response, err := s.client(withHeader(header, "Accept", "text/event-stream")).Open(t.Context(), "GET "+streamURI, nil)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = response.Body.Close() })
 	return response

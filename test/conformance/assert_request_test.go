@@ -2,13 +2,13 @@ package conformance_test
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var requestHeaderAssertions = map[string]assertion{
@@ -69,32 +69,16 @@ func checkTokenAuth(t *testing.T, s *testEnv) {
 func checkRequestContentTypes(t *testing.T, s *testEnv) {
 	a := s.createAccount(t, auth.ReadOnly)
 	for kind, want := range map[string]int{"application/json": 200, "application/json;charset=utf-8": 200, "text/plain": 415} {
-		status, _ := s.sendRaw(t, "PATCH "+a.uri, `{"Enabled":true}`, withHeader(s.admin, "Content-Type", kind))
-		require.Equal(t, want, status, kind)
+		require.Equal(t, want, s.client(withHeader(s.admin, "Content-Type", kind)).Do(t, "PATCH "+a.uri, harness.Raw(`{"Enabled":true}`)).Status, kind)
 	}
 }
 
 func checkHeaderIgnored(name, value string) func(*testing.T, *testEnv) {
 	return func(t *testing.T, s *testEnv) {
 		t.Helper()
-		status, _ := s.sendRaw(t, "GET "+sessionsURI, "", withHeader(s.admin, name, value))
-		require.Equal(t, http.StatusOK, status)
-		status, _ = s.sendRaw(t, "GET "+sessionsURI, "", withHeader(nil, name, value))
-		require.Equal(t, http.StatusUnauthorized, status)
+		require.Equal(t, http.StatusOK, s.client(withHeader(s.admin, name, value)).Do(t, "GET "+sessionsURI, nil).Status)
+		require.Equal(t, http.StatusUnauthorized, s.client(withHeader(nil, name, value)).Do(t, "GET "+sessionsURI, nil).Status)
 	}
-}
-
-// sendRaw sends body verbatim and honors a Host header.
-func (s *testEnv) sendRaw(t *testing.T, requestLine, body string, header http.Header) (int, http.Header) {
-	t.Helper()
-	method, uri, _ := strings.Cut(requestLine, " ")
-	r, err := http.NewRequestWithContext(t.Context(), method, s.URL+uri, strings.NewReader(body))
-	require.NoError(t, err)
-	r.Header, r.Host = header, header.Get("Host")
-	got, err := s.Client().Do(r)
-	require.NoError(t, err)
-	require.NoError(t, got.Body.Close())
-	return got.StatusCode, got.Header
 }
 
 func checkIfMatch(t *testing.T, s *testEnv) {

@@ -39,7 +39,7 @@ var responseAssertions = map[string]assertion{
 }
 
 func checkNoCORS(t *testing.T, s *testEnv) {
-	_, header := s.sendRaw(t, "GET "+rootURI, "", withHeader(nil, "Origin", "https://elsewhere.example.test"))
+	header := s.Send(t, withHeader(nil, "Origin", "https://elsewhere.example.test"), "GET "+rootURI, nil).Header
 	require.Empty(t, header.Get("Access-Control-Allow-Origin"))
 }
 

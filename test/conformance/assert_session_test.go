@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // sessionAssertions cover authentication.
@@ -72,7 +73,7 @@ func checkNoSecretsInErrors(t *testing.T, s *testEnv) {
 	a := s.createAccount(t, auth.ReadOnly)
 	live := token(s.logIn(t, a.name, a.password)).Get("X-Auth-Token")
 	for _, got := range []e2e.Response{
-		s.Send(t, basic(a.name, "Cc3-wrong.password"), "GET "+sessionsURI, nil),
+		s.Send(t, harness.Basic(a.name, "Cc3-wrong.password"), "GET "+sessionsURI, nil),
 		s.Send(t, http.Header{"X-Auth-Token": {live + "x"}}, "GET "+sessionsURI, nil),
 		s.Send(t, nil, "POST "+sessionsURI, map[string]string{"UserName": a.name, "Password": "Cc3-wrong.password"}),
 	} {
@@ -113,5 +114,5 @@ func checkPasswordChangeRequired(t *testing.T, s *testEnv) {
 	changed := s.Send(t, token(opened), "PATCH "+a.uri, map[string]any{"Password": "Bb2-longer.than.8"})
 	require.Equal(t, http.StatusOK, changed.Status, changed.Text)
 	require.Equal(t, false, changed.Body["PasswordChangeRequired"])
-	require.Equal(t, http.StatusOK, s.Send(t, basic(a.name, "Bb2-longer.than.8"), "GET "+rolesURI, nil).Status)
+	require.Equal(t, http.StatusOK, s.Send(t, harness.Basic(a.name, "Bb2-longer.than.8"), "GET "+rolesURI, nil).Status)
 }

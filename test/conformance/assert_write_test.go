@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // writeAssertions cover PATCH, POST and DELETE.
@@ -57,7 +58,7 @@ func checkMixedPATCH(t *testing.T, s *testEnv) {
 	got := s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"Password": "Bb2-longer.than.8", "BogusProp": "x"})
 	require.Equal(t, http.StatusOK, got.Status)
 	require.Equal(t, []string{"PropertyUnknown"}, extendedInfoIDs(t, got.Body))
-	require.Equal(t, http.StatusOK, s.Send(t, basic(a.name, "Bb2-longer.than.8"), "GET "+a.uri, nil).Status)
+	require.Equal(t, http.StatusOK, s.Send(t, harness.Basic(a.name, "Bb2-longer.than.8"), "GET "+a.uri, nil).Status)
 
 	got = s.Send(t, s.admin, "PATCH "+a.uri, map[string]any{"RoleId": "Operator", "UserName": "other"})
 	require.Equal(t, http.StatusOK, got.Status)

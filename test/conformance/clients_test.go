@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // clientRequirements lists behavior that real clients depend on. test/e2e covers boot, media and inventory.
@@ -42,12 +43,7 @@ func checkRootURIs(t *testing.T, s *testEnv) {
 	client := *s.Client()
 	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	for _, uri := range []string{"/redfish", "/redfish/", "/redfish/v1", "/redfish/v1/"} {
-		r, err := http.NewRequestWithContext(t.Context(), http.MethodGet, s.URL+uri, nil)
-		require.NoError(t, err)
-		got, err := client.Do(r)
-		require.NoError(t, err)
-		require.NoError(t, got.Body.Close())
-		require.Equal(t, http.StatusOK, got.StatusCode, uri)
+		harness.Client{URL: s.URL, HTTP: &client}.Get(t, uri)
 	}
 }
 
@@ -74,7 +70,7 @@ func checkAnonymousLogin(t *testing.T, s *testEnv) {
 	opened := s.logIn(t, string(e2e.Operator), e2e.Password)
 	require.NotEmpty(t, opened.Header.Get("X-Auth-Token"))
 	require.Equal(t, opened.Body["@odata.id"], opened.Header.Get("Location"))
-	require.Equal(t, http.StatusOK, s.Send(t, basic(string(e2e.Operator), e2e.Password), "GET "+systemsURI, nil).Status, "Basic works everywhere, too")
+	require.Equal(t, http.StatusOK, s.Send(t, e2e.BasicHeader(e2e.Operator), "GET "+systemsURI, nil).Status, "Basic works everywhere, too")
 }
 
 func checkRevokedToken(t *testing.T, s *testEnv) {
@@ -210,7 +206,7 @@ func checkFilesAreLocal(t *testing.T, s *testEnv) {
 }
 
 func checkHiddenIsNotFound(t *testing.T, s *testEnv) {
-	operator := basic(string(e2e.Operator), e2e.Password)
+	operator := e2e.BasicHeader(e2e.Operator)
 	for requestLine, body := range map[string]any{
 		"GET " + systemURI: nil, "PATCH " + systemURI: map[string]any{}, "GET " + networkProtocolURI: nil,
 		"POST " + systemURI + "/Actions/ComputerSystem.Reset": map[string]string{"ResetType": "On"},

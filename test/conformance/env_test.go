@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -41,7 +42,7 @@ type testEnv struct {
 func newTestEnv(t *testing.T) *testEnv {
 	t.Helper()
 	p, _ := e2e.Odd(t, func(c *e2e.Config) { c.Namespace = "cp1" }) // stores accounts and sessions
-	s := &testEnv{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
+	s := &testEnv{Product: p, admin: e2e.BasicHeader(e2e.Admin)}
 	var once sync.Once
 	var all map[string]e2e.Response
 	s.allResources = func(t *testing.T) map[string]e2e.Response {
@@ -58,12 +59,6 @@ func (s *testEnv) runChecks(t *testing.T, table map[string]func(*testing.T, *tes
 	}
 }
 
-func basic(user, password string) http.Header {
-	r := http.Request{Header: http.Header{}}
-	r.SetBasicAuth(user, password)
-	return r.Header
-}
-
 // withHeader returns a copy of h with one more field.
 func withHeader(h http.Header, name, value string) http.Header {
 	h = h.Clone()
@@ -72,6 +67,11 @@ func withHeader(h http.Header, name, value string) http.Header {
 	}
 	h.Set(name, value)
 	return h
+}
+
+// client sends the header with every request.
+func (s *testEnv) client(header http.Header) harness.Client {
+	return harness.Client{URL: s.URL, HTTP: s.Client(), Header: header}
 }
 
 func (s *testEnv) get(t *testing.T, uri string) e2e.Response {
@@ -141,7 +141,7 @@ func linkTo(t *testing.T, body map[string]any, path ...string) string {
 
 type account struct{ uri, name, password string }
 
-func (a account) header() http.Header { return basic(a.name, a.password) }
+func (a account) header() http.Header { return harness.Basic(a.name, a.password) }
 
 func (s *testEnv) createAccount(t *testing.T, role auth.Role) account {
 	t.Helper()

@@ -1,10 +1,8 @@
 package conformance_test
 
 import (
-	"encoding/base64"
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -18,17 +16,15 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
-
-const testTimeout = testwait.Timeout
 
 func setPendingStartAndOverride(t *testing.T, p *e2e.Product, _ *sim.Server) {
 	t.Helper()
@@ -42,35 +38,32 @@ func startSlowDeletion(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	require.NoError(t, virt.KubevirtV1().VirtualMachines("cp2").Delete(t.Context(), "stubborn", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		status, _ := p.Get(t, e2e.Admin, "/redfish/v1/Systems/cp2.stubborn")["Status"].(map[string]any)
 		return status["State"] == "Disabled"
-	}, testTimeout, 10*time.Millisecond)
+	})
 }
 
 // useService creates what a fresh service lacks: an account, a session, a subscription, a task, and entries in both
 // logs of the VMs that the users with the least access see.
 func useService(t *testing.T, p *e2e.Product) {
 	t.Helper()
-	s := &testEnv{Product: p, admin: basic(string(e2e.Admin), e2e.Password)}
+	s := &testEnv{Product: p, admin: e2e.BasicHeader(e2e.Admin)}
 	created := s.createAccount(t, auth.ReadOnly)
 	s.logIn(t, created.name, created.password)
 	require.Equal(t, http.StatusCreated, s.Send(t, s.admin, "POST "+subscriptionsURI, subscription(t, "Redfish")).Status)
 
-	images := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "", time.Time{}, strings.NewReader(strings.Repeat("iso", 4096)))
-	}))
-	t.Cleanup(images.Close)
+	images := harness.Serve(t, harness.Image(strings.Repeat("iso", 4096)))
 	inserted := s.Send(t, s.admin, "POST "+systemsURI+"/cp1.node-1/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]string{"Image": images.URL + "/a.iso"})
 	require.Equal(t, http.StatusAccepted, inserted.Status, inserted.Text)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return s.get(t, inserted.Header.Get("Location")).Status == http.StatusNoContent
-	}, testTimeout, 20*time.Millisecond)
+	})
 
 	require.Equal(t, http.StatusBadRequest, p.Reset(t, e2e.Admin, "cp1.node-0", "Nonsense").Status)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		return len(linksIn(s.get(t, systemsURI+"/cp2.crashing/LogServices/Events/Entries").Body["Members"])) > 0
-	}, testTimeout, 20*time.Millisecond)
+	})
 }
 
 type roundTripperFunc func(*http.Request) (*http.Response, error)
@@ -138,8 +131,7 @@ func TestProductConforms(t *testing.T) {
 			if c.setup != nil {
 				c.setup(t, p, cluster)
 			}
-			credentials := base64.StdEncoding.EncodeToString([]byte(string(c.user) + ":" + e2e.Password))
-			client := conformance.Client{Base: p.URL, HTTP: stopBeforeHEAD(t, p), Header: http.Header{"Authorization": {"Basic " + credentials}}}
+			client := conformance.Client{Base: p.URL, HTTP: stopBeforeHEAD(t, p), Header: e2e.BasicHeader(c.user)}
 			report, err := conformance.Crawl(t.Context(), client, "/redfish/v1/", conformance.Options{Schemas: schemas})
 			require.NoError(t, err)
 			require.Greater(t, len(report.Types), c.minResources)
@@ -168,5 +160,5 @@ func addVMCredentials(t *testing.T, p *e2e.Product, cluster *sim.Server) {
 	require.NoError(t, err)
 	poll.Until(t, func() bool {
 		return p.Do(t, perVMUser, http.MethodGet, "/redfish/v1/Systems", nil).Status == http.StatusOK
-	}, testTimeout, 300*time.Millisecond) // poll slowly to avoid a lockout
+	}, harness.Timeout, 300*time.Millisecond) // poll slowly to avoid a lockout
 }

@@ -3,11 +3,12 @@ package conformance
 import (
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func crawlService(t *testing.T, s *service) *Report {
@@ -20,8 +21,7 @@ func crawlService(t *testing.T, s *service) *Report {
 
 func TestCorrectServiceHasNoFindings(t *testing.T) {
 	schemas := FromEnv(t)
-	server := httptest.NewServer(newService())
-	defer server.Close()
+	server := harness.Serve(t, newService())
 	report, err := Crawl(t.Context(), Client{Base: server.URL}, root, Options{Schemas: schemas})
 	require.NoError(t, err)
 	require.Empty(t, report.String())

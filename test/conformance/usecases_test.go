@@ -6,12 +6,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // useCases mirror DMTF's use-case checkers.
@@ -62,10 +61,10 @@ func bootUseCase(t *testing.T, s *testEnv) {
 	set := func(target, enabled string) {
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
 		var status int
-		poll.Until(t, func() bool { // the ETag of a booting system can change between GET and PATCH
+		harness.Eventually(t, func() bool { // the ETag of a booting system can change between GET and PATCH
 			status = s.Send(t, withHeader(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag")), "PATCH "+uri, body).Status
 			return status != http.StatusPreconditionFailed
-		}, testTimeout, 50*time.Millisecond)
+		})
 		require.Equal(t, http.StatusOK, status)
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		require.Equal(t, target, boot["BootSourceOverrideTarget"])
@@ -74,10 +73,10 @@ func bootUseCase(t *testing.T, s *testEnv) {
 	set("Pxe", "Continuous")
 	set("Pxe", "Once")
 	require.Less(t, s.Reset(t, e2e.Admin, id, "GracefulRestart").Status, 300)
-	poll.Until(t, func() bool {
+	harness.Eventually(t, func() bool {
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		return boot["BootSourceOverrideEnabled"] == "Disabled"
-	}, testTimeout, 50*time.Millisecond)
+	})
 	set("None", "Disabled")
 }
 
@@ -129,7 +128,7 @@ func queryUseCase(t *testing.T, s *testEnv) {
 			require.Equal(t, want, [2]bool{len(systems) > 1, len(sessions) > 1}, mode)
 		}
 	}
-	one := s.Send(t, basic(string(e2e.Operator), e2e.Password), "GET "+systemsURI+"?only", nil)
+	one := s.Send(t, e2e.BasicHeader(e2e.Operator), "GET "+systemsURI+"?only", nil)
 	require.Equal(t, systemsURI+"/cp1.node-1", one.Body["@odata.id"])
 	for _, uri := range []string{systemsURI, "/redfish/v1/Chassis", "/redfish/v1/Managers"} {
 		require.Equal(t, uri, s.get(t, uri+"?only").Body["@odata.id"])

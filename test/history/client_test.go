@@ -17,6 +17,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // inputs repeats entries to weight them.
@@ -129,7 +130,7 @@ func storedIntent(vm e2e.StoredVM) intent {
 
 // settle waits until nothing is pending on the VM, and records its state.
 func (s *subject) settle(ctx context.Context) error {
-	for deadline := time.Now().Add(settleTimeout); ; time.Sleep(50 * time.Millisecond) {
+	for deadline := time.Now().Add(harness.Timeout); ; time.Sleep(50 * time.Millisecond) {
 		begin := s.now()
 		before, err := s.vm.Read(ctx, s.virt)
 		if err != nil {

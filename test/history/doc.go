@@ -6,5 +6,5 @@
 //
 //	E2E_BINARY=/path/to/kubevirt-redfish go test -count=1 ./test/history -seed 7 -rounds 10
 //
-// It may import any package that is not internal. Read first: state and step in model_test.go.
+// It may import the harness and any package that is not internal. Read first: state and step in model_test.go.
 package history

@@ -6,9 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"net/http"
-	"net/http/httptest"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -19,9 +16,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -31,8 +28,7 @@ const (
 	// In a round, each client of a VM sends writesPerRound writes. Then the VM settles.
 	writesPerRound = 5
 	// VMs have from 1 to maxClients clients. Fewer clients leave fewer valid orders; more cause more races.
-	maxClients    = 3
-	settleTimeout = testwait.Timeout
+	maxClients = 3
 )
 
 // replicaUsers are the replicas' API users, by which faults select them.
@@ -85,10 +81,7 @@ func newEnvironment(t *testing.T, vms int) *environment {
 	cluster, err := sim.Start(context.WithoutCancel(t.Context()), sim.Options{Fleet: sim.Generate(vms), Users: replicaUsers, Delays: delays})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	images := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		http.ServeContent(w, r, "", time.Unix(1_700_000_000, 0), strings.NewReader("GUEST-CONTENT live\n"+strings.Repeat("\x00", 4096)))
-	}))
-	t.Cleanup(images.Close)
+	images := harness.Serve(t, harness.GuestImage("live").Padded(4096))
 	e := &environment{cluster: cluster, virt: kubevirtclient.NewForConfigOrDie(cluster.RESTConfig()), images: images.URL}
 	for vm := range e2e.GeneratedVM(vms) {
 		patch := `[{"op":"replace","path":"/spec/template/spec/terminationGracePeriodSeconds","value":1}`

@@ -13,6 +13,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -50,7 +51,7 @@ func retry(goal string, attempt func() (done bool, err error)) error {
 }
 
 // send repeats a request on random replicas until the response is not 503. Its status must then be an expected one.
-func (c *client) send(ctx context.Context, request string, body any, expected ...int) (response e2e.Response, err error) {
+func (c *client) send(ctx context.Context, request string, body any, expected ...int) (response harness.Response, err error) {
 	err = retry("a response to "+request, func() (bool, error) {
 		i := c.random.IntN(len(c.replicas))
 		if c.replicas[i].Load() == nil {

@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // connectionKind is how a client uses its connections.
@@ -67,11 +67,11 @@ func newConnectionPool(address string) connectionPool {
 	return pool
 }
 
-func (p connectionPool) send(ctx context.Context, header http.Header, request string, body any) (connectionKind, e2e.Response, error) {
+func (p connectionPool) send(ctx context.Context, header http.Header, request string, body any) (connectionKind, harness.Response, error) {
 	c := <-p
 	defer func() { p <- c }()
-	client := e2e.Client{URL: "https://" + c.address, HTTP: &http.Client{Transport: c, Timeout: time.Minute}}
-	response, err := client.Send(ctx, header, request, body)
+	client := harness.Client{URL: "https://" + c.address, Header: header, HTTP: &http.Client{Transport: c, Timeout: time.Minute}}
+	response, err := client.Send(ctx, request, body)
 	return c.kind, response, err
 }
 

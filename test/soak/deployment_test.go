@@ -2,7 +2,7 @@ package soak
 
 import (
 	"cmp"
-	"crypto/tls"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -19,6 +19,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -68,7 +69,7 @@ type deployment struct {
 }
 
 type pod struct {
-	*e2e.Process
+	*harness.Process
 	addresses map[string]string // by port name
 }
 
@@ -83,7 +84,7 @@ func (d *deployment) rollOut(t *testing.T) {
 		for len(starting)+len(d.ready) < min(d.replicas, d.replicas+d.maxSurge-len(old)) {
 			starting = append(starting, d.start(t))
 		}
-		if i := slices.IndexFunc(starting, d.probe); i >= 0 {
+		if i := slices.IndexFunc(starting, func(p *pod) bool { return d.probe(t.Context(), p) }); i >= 0 {
 			d.service.add(starting[i].addresses["redfish"])
 			d.ready = append(d.ready, starting[i])
 			starting = slices.Delete(starting, i, i+1)
@@ -100,21 +101,19 @@ func (d *deployment) rollOut(t *testing.T) {
 
 func (d *deployment) start(t *testing.T) *pod {
 	t.Helper()
-	redfish, metrics := e2e.FreeAddress(t), e2e.FreeAddress(t)
-	args := append([]string{"serve", "--listen", redfish, "--metrics-listen", metrics}, d.flags...)
-	return &pod{e2e.Run(t, []string{"LOG_LEVEL=warn", e2e.InPod}, args...), map[string]string{"redfish": redfish, "metrics": metrics}}
+	address := harness.FreeAddress(t)
+	server := harness.Product(t).Listen(t, address, []string{"LOG_LEVEL=warn", e2e.InPod}, append([]string{"serve"}, d.flags...)...)
+	return &pod{server.Process, map[string]string{"redfish": address, "metrics": strings.TrimPrefix(server.Metrics.URL, "http://")}}
 }
 
-var prober = &http.Client{Timeout: time.Second, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true}}
-
-func (d *deployment) probe(p *pod) bool {
+// probe has the kubelet's default timeout.
+func (d *deployment) probe(ctx context.Context, p *pod) bool {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
 	scheme := strings.ToLower(string(cmp.Or(d.readiness.Scheme, corev1.URISchemeHTTP)))
-	response, err := prober.Get(scheme + "://" + p.addresses[d.readiness.Port.String()] + d.readiness.Path)
-	if err != nil {
-		return false
-	}
-	_ = response.Body.Close()
-	return response.StatusCode == http.StatusOK
+	client := harness.Client{URL: scheme + "://" + p.addresses[d.readiness.Port.String()]}
+	response, err := client.Send(ctx, "GET "+d.readiness.Path, nil)
+	return err == nil && response.Status == http.StatusOK
 }
 
 func (d *deployment) terminate(p *pod) {

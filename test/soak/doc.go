@@ -7,5 +7,7 @@
 //
 // TestRollingRestart replaces both replicas under load, and must lose no request. It does so once, or ten times with -soak.
 //
-// It may import any package that is not internal. Read first: TestSoak, and the flows in flow_test.go.
+// It may import the harness and any package that is not internal.
+//
+// Read first: TestSoak, and the flows in flow_test.go.
 package soak

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"strings"
 	"sync"
@@ -21,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The survivor is never killed, so that its leaks add up.
@@ -52,8 +52,7 @@ func newEnvironment(t *testing.T) *environment {
 	cluster, err := sim.Start(context.WithoutCancel(t.Context()), sim.Options{Fleet: sim.Generate(*vms), Delays: &delays})
 	require.NoError(t, err)
 	t.Cleanup(cluster.Close)
-	images := httptest.NewServer(http.HandlerFunc(serveImage))
-	t.Cleanup(images.Close)
+	images := harness.Serve(t, http.HandlerFunc(serveImage))
 	config := cluster.RESTConfig()
 	e := &environment{
 		cluster: cluster, images: images.URL, logf: t.Logf, counts: counts{values: map[string]int{}},
@@ -73,17 +72,17 @@ func (e *environment) startReplica(t *testing.T, i int) {
 	e.replicas[i].Store(e2e.StartReplica(t, config))
 }
 
-var liveImage = "GUEST-CONTENT live\n" + strings.Repeat("\x00", 64<<10)
+var liveImage = harness.GuestImage("live").Padded(64 << 10)
 
 // brokenImages is a directory whose images pass the server's probe and fail the import.
 const brokenImages = "/broken/"
 
 func serveImage(w http.ResponseWriter, r *http.Request) {
-	if strings.HasPrefix(r.URL.Path, brokenImages) && r.Method == http.MethodGet && r.Header.Get("Range") == "" {
+	if strings.HasPrefix(r.URL.Path, brokenImages) && harness.IsDownload(r) {
 		http.NotFound(w, r)
 		return
 	}
-	http.ServeContent(w, r, "", time.Unix(1_700_000_000, 0), strings.NewReader(liveImage))
+	liveImage.ServeHTTP(w, r)
 }
 
 // fault is an outage of the API server for some replicas, or a kill of the victim if begin is nil.

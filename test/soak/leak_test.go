@@ -3,7 +3,6 @@ package soak
 import (
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"net/http"
 	"os"
@@ -18,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -131,42 +131,35 @@ type usage struct{ goroutines, files, heapKiB int }
 func measure(t *testing.T, replica *e2e.Replica, label string) usage {
 	t.Helper()
 	replica.HTTP.CloseIdleConnections()
+	// New connections would make the counts unsteady.
+	monitor := harness.Client{URL: replica.Metrics}.KeepAlive(t)
+	defer monitor.HTTP.CloseIdleConnections()
 	var u usage
 	steady := 0
 	poll.Until(t, func() bool {
-		metrics, before := fetch(t, replica.Metrics+"/metrics"), u
+		metrics, before := monitor.Get(t, "/metrics").Text, u
 		u.goroutines, u.files = findNumber(t, metrics, "go_goroutines"), findNumber(t, metrics, "process_open_fds")
 		if steady++; u != before || findNumber(t, metrics, "kubevirt_redfish_api_up") != 1 {
 			steady = 0
 		}
 		return steady == 5
 	}, *patience, time.Second, "the replica does not become idle")
-	fetch(t, replica.Profiles+"/debug/pprof/heap?gc=1") // a sync.Pool takes two collections to empty
-	u.heapKiB = findNumber(t, fetch(t, replica.Profiles+"/debug/pprof/heap?gc=1&debug=1"), "# HeapAlloc =") >> 10
+	profiles := harness.Client{URL: replica.Profiles + "/debug/pprof/"}
+	profiles.Get(t, "heap?gc=1") // a sync.Pool takes two collections to empty
+	u.heapKiB = findNumber(t, profiles.Get(t, "heap?gc=1&debug=1").Text, "# HeapAlloc =") >> 10
 	for _, profile := range []string{"heap", "goroutine"} {
 		path := filepath.Join(t.ArtifactDir(), profile+"-"+label+".pprof")
-		require.NoError(t, os.WriteFile(path, fetch(t, replica.Profiles+"/debug/pprof/"+profile), 0o600))
+		require.NoError(t, os.WriteFile(path, []byte(profiles.Get(t, profile).Text), 0o600))
 	}
 	return u
 }
 
-func fetch(t *testing.T, url string) []byte {
-	t.Helper()
-	response, err := http.Get(url)
-	require.NoError(t, err)
-	defer func() { _ = response.Body.Close() }()
-	text, err := io.ReadAll(response.Body)
-	require.NoError(t, err)
-	require.Equal(t, http.StatusOK, response.StatusCode)
-	return text
-}
-
 // findNumber returns the number that follows name at the start of a line.
-func findNumber(t *testing.T, text []byte, name string) int {
+func findNumber(t *testing.T, text, name string) int {
 	t.Helper()
-	match := regexp.MustCompile(`(?m)^` + name + ` (\S+)$`).FindSubmatch(text)
+	match := regexp.MustCompile(`(?m)^` + name + ` (\S+)$`).FindStringSubmatch(text)
 	require.NotNil(t, match, name)
-	value, err := strconv.ParseFloat(string(match[1]), 64)
+	value, err := strconv.ParseFloat(match[1], 64)
 	require.NoError(t, err)
 	return int(value)
 }

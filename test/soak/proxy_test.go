@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // proxy is the network between one replica and the API server.
@@ -23,7 +23,7 @@ type proxy struct {
 
 func startProxy(t *testing.T, target string) *proxy {
 	t.Helper()
-	p := &proxy{address: e2e.FreeAddress(t), target: target}
+	p := &proxy{address: harness.FreeAddress(t), target: target}
 	p.restore(t)
 	t.Cleanup(p.refuse)
 	return p

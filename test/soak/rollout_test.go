@@ -22,6 +22,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
@@ -61,7 +62,7 @@ func TestRollingRestart(t *testing.T) {
 			if *enabled {
 				require.Greater(t, rate, 0.95*requestsPerSecond, "the replicas or the machine cannot keep up")
 			}
-			poll.Until(t, func() bool { return events.Load() >= l.changes.Load() }, *patience, 10*time.Millisecond, "Events are missing")
+			harness.EventuallyWithin(t, *patience, func() bool { return events.Load() >= l.changes.Load() }, "Events are missing")
 			require.Equal(t, l.changes.Load(), events.Load())
 		})
 	}
