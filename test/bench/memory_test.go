@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"runtime"
 	"strconv"
 	"strings"
@@ -23,14 +24,25 @@ import (
 )
 
 const (
-	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load. The program's own file takes about 50 MiB of it.
-	maxLoadedRSS = 125 << 20
+	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load. It includes the resident pages of the program's file.
+	maxLoadedRSS = 100 << 20
+	// maxProgramSize is the limit in bytes for the stripped program.
+	maxProgramSize = 52_000_000
 	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
 	maxHeapPerVM = 5 << 10
 	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 5 KiB, plus headers and
 	// a margin.
 	maxResponseCacheHeap = 13 << 20
 )
+
+// BenchmarkProgramSize measures the file of the stripped program.
+func BenchmarkProgramSize(b *testing.B) {
+	file, err := os.Stat(string(harness.Product(b)))
+	require.NoError(b, err)
+	b.ReportMetric(0, "ns/op")
+	record("stripped program, MB", "%.1f", float64(file.Size())/1e6)
+	checkRatio(b, "stripped program / 52 MB", float64(file.Size())/maxProgramSize, 1)
+}
 
 // BenchmarkResident measures the peak RSS of the binary with 1,000 VMs, while clients read every system and the
 // collection as fast as they can.
@@ -46,7 +58,7 @@ func BenchmarkResident(b *testing.B) {
 	peak := p.memory(b, "VmHWM")
 	b.ReportMetric(0, "ns/op")
 	record("1,000 VMs under load: peak resident MiB, and the program's file within it", "%d and %d", peak>>20, p.memory(b, "RssFile")>>20)
-	checkRatio(b, "1,000 VMs under load: peak RSS / 125 MiB", float64(peak)/maxLoadedRSS, 1)
+	checkRatio(b, "1,000 VMs under load: peak RSS / 100 MiB", float64(peak)/maxLoadedRSS, 1)
 }
 
 // BenchmarkHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after
