@@ -23,10 +23,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/lint"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/list"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/maintain"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/replace"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/serve"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/snippets"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/webui"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -90,10 +91,10 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root.SetErr(s.Err)
 	root.SetFlagErrorFunc(cmdutil.SuggestFlag)
 	addGroup(root, "Use VMs",
-		list.NewCommand(f), members.NewPowerCommand(f), members.NewBootCommand(f), members.NewEjectCommand(f),
+		list.NewCommand(f), vm.NewPowerCommand(f), vm.NewBootCommand(f), vm.NewEjectCommand(f),
 		console.NewCommand(f), webui.NewCommand(f))
 	addGroup(root, "Install a cluster",
-		preflight.NewCommand(f), preflight.NewFsyncProbeCommand(), lint.NewCommand(f), members.NewSnippetsCommand(f), connect.NewCommand(f))
+		preflight.NewCommand(f), preflight.NewFsyncProbeCommand(), lint.NewCommand(f), snippets.NewCommand(f), connect.NewCommand(f))
 	addGroup(root, "Manage control planes",
 		maintain.NewStatusCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
 	addGroup(root, "Maintain nodes",

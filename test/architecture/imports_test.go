@@ -49,7 +49,10 @@ func TestForbiddenDependencies(t *testing.T) {
 			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd", commands},
 		},
 		"the binary has no test code": {
-			[]string{"cmd/kubevirt-redfish"}, []string{"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "internal/testsecret"},
+			[]string{"cmd/kubevirt-redfish"}, []string{
+				"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "internal/testsecret",
+				cmdutil + "/members/memberstest",
+			},
 		},
 		"kubectl's libraries would make the binary a third larger": {
 			[]string{"cmd/kubevirt-redfish"}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},
@@ -116,7 +119,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 }
 
 func TestCommandsDoNotImportEachOther(t *testing.T) {
-	exceptions := map[string][]string{commands + "/replace": {commands + "/members"}} // replace boots the new member
+	exceptions := map[string][]string{commands + "/replace": {commands + "/vm"}} // replace boots the new member
 	var count int
 	for path, p := range packages(t) {
 		if !isCommand(path) {

@@ -11,11 +11,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
 )
 
 type replaceFlags struct {
-	installer                    *members.Installer
+	installer                    *vm.Installer
 	timeout                      time.Duration
 	leftEtcd, again, yes, dryRun bool
 }
@@ -39,7 +39,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
 	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
 	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only run the checks, and print what would be deleted")
-	f.installer = members.NewInstaller(factory, cmd)
+	f.installer = vm.NewInstaller(factory, cmd)
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "`TIME` to wait for the new member to be healthy")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: func() bool { return !f.dryRun }, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		return f.run(ctx, cmd, c, args[0])
@@ -73,11 +73,11 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	}
 	if f.installer.HasImage() {
 		o.CheckBoot = func(ctx context.Context, plane string) (string, error) {
-			return f.installer.Check(ctx, cmd, c, members.MemberKey{ControlPlane: plane, Name: member})
+			return f.installer.Check(ctx, cmd, c, vm.MemberKey{ControlPlane: plane, Name: member})
 		}
 		o.Boot = func(ctx context.Context, plane string) error {
-			err := f.installer.Boot(ctx, cmd, c, members.MemberKey{ControlPlane: plane, Name: member})
-			if errors.Is(err, members.ErrChecksFailed) { // its text would deny the deletion
+			err := f.installer.Boot(ctx, cmd, c, vm.MemberKey{ControlPlane: plane, Name: member})
+			if errors.Is(err, vm.ErrChecksFailed) { // its text would deny the deletion
 				return errors.New("failed to boot the new VM")
 			}
 			return err

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
@@ -66,7 +66,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)
 	}
 	if o.DryRun {
-		r.report(members.DryRunSummary(r.unchecked != ""))
+		r.report(vm.DryRunSummary(r.unchecked != ""))
 		return nil
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Timeout, errors.New("--timeout exceeded"))

@@ -1,0 +1,42 @@
+package members
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+)
+
+// ReadDisks sets Data from the VM and its claims, because the status is out of date while the controller is down. plane
+// is nil for a VM that is no member.
+func (m *Member) ReadDisks(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
+	o := &member.Objects{Name: m.Name, Plane: plane, VM: m.VM, Claims: map[string]*corev1.PersistentVolumeClaim{}}
+	for _, name := range o.ClaimNames() {
+		var claim corev1.PersistentVolumeClaim
+		err := c.Get(ctx, client.ObjectKey{Namespace: m.VM.Namespace, Name: name}, &claim)
+		if apierrors.IsForbidden(err) {
+			o.Claims = nil
+			break
+		}
+		if client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("failed to read PersistentVolumeClaim %s: %w", name, err)
+		}
+		if err == nil {
+			o.Claims[name] = &claim
+		}
+	}
+	m.Claims = o.Claims
+	evidence := member.Assess(o, time.Now())
+	m.Data = evidence.Data
+	if i := slices.IndexFunc(evidence.Disks, func(d member.Disk) bool { return d.Fault == member.Terminating }); i >= 0 {
+		m.Doomed = &evidence.Disks[i]
+	}
+	return nil
+}

@@ -1,0 +1,62 @@
+package snippets
+
+import (
+	"net"
+	"net/netip"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
+)
+
+// family holds what the templates print for an IP family.
+type family struct {
+	Name network.Family
+	// Any is the destination of the default route.
+	Any netip.Addr
+	// Pods, HostPrefix and Services are OpenShift's usual internal networks.
+	Pods, Services netip.Prefix
+	HostPrefix     int
+}
+
+var families = map[network.Family]family{
+	network.IPv4: {network.IPv4, netip.IPv4Unspecified(), netip.MustParsePrefix("10.128.0.0/14"), netip.MustParsePrefix("172.30.0.0/16"), 23},
+	network.IPv6: {network.IPv6, netip.IPv6Unspecified(), netip.MustParsePrefix("fd01::/48"), netip.MustParsePrefix("fd02::/112"), 64},
+}
+
+// Families returns those of the cluster's subnets, in their order.
+func (s *snippet) Families() (all []family) {
+	for _, name := range s.Network.Families {
+		all = append(all, families[name])
+	}
+	return all
+}
+
+// staticConfig configures a host's boot interface.
+type staticConfig struct {
+	Addresses   []staticAddress
+	Nameservers []netip.Addr
+}
+
+type staticAddress struct {
+	network.Address
+	Family family
+}
+
+// Netmask returns the prefix length in the form of an address.
+func (a staticAddress) Netmask() string { return net.IP(net.CIDRMask(a.Bits, a.IP.BitLen())).String() }
+
+// staticConfigOf returns nil if the host uses DHCP.
+func (s *snippet) staticConfigOf(h *host) (*staticConfig, error) {
+	subnets := network.Member
+	if h.Role == worker {
+		subnets = network.Worker
+	}
+	addresses, err := s.Network.StaticAddresses(h.Name, subnets)
+	if len(addresses) == 0 {
+		return nil, err
+	}
+	config := &staticConfig{Nameservers: s.Network.Nameservers}
+	for _, address := range addresses {
+		config.Addresses = append(config.Addresses, staticAddress{address, families[network.FamilyOf(address.IP)]})
+	}
+	return config, nil
+}

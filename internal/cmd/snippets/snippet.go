@@ -1,0 +1,177 @@
+package snippets
+
+import (
+	"cmp"
+	"crypto/x509"
+	"embed"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/template"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// Kind is an installation method and the name of its template.
+type Kind string
+
+// Kinds returns all installation methods.
+func Kinds() []Kind { return []Kind{"abi", "ipi", "ztp", "baremetalhost", "capm3", "hosted"} }
+
+// Options configures [ControlPlane.WriteSnippet].
+type Options struct {
+	Kind Kind
+	// TargetNamespace holds the printed objects, and agents register with InfraEnv. Both default to the target
+	// cluster's name.
+	TargetNamespace, InfraEnv string
+	// CAs verify the certificate of the BMC. Insecure tells installers not to verify it.
+	CAs      []*x509.Certificate
+	Insecure bool
+	// Reinstall prints VMs that have already run as if they were new.
+	Reinstall bool
+	// Warn, if set, is told why the printed configuration may not install.
+	Warn func(string)
+}
+
+//go:embed templates
+var templates embed.FS
+
+// snippet is the template data.
+type snippet struct {
+	*ControlPlane
+	Options
+	ClusterName, BaseDomain string
+	Network                 *network.Plan
+	// Hosts lists the members, then the workers.
+	Hosts []*host
+}
+
+// WriteSnippet writes installer YAML, including passwords. It writes nothing if the YAML would be wrong or unsafe.
+func (p *ControlPlane) WriteSnippet(out io.Writer, o Options) (err error) {
+	name, base, _ := strings.Cut(cmp.Or(p.Spec.Cluster.Domain, p.Name), ".")
+	o.TargetNamespace, o.InfraEnv = cmp.Or(o.TargetNamespace, name), cmp.Or(o.InfraEnv, name)
+	s := &snippet{ControlPlane: p, Options: o, ClusterName: name, BaseDomain: base}
+	if s.Network, err = network.Parse(p.Spec.Cluster); err != nil {
+		return fmt.Errorf("spec.cluster: %w", err)
+	}
+	for _, m := range slices.Concat(p.Members, p.Workers) {
+		if err := s.addHost(m); err != nil {
+			return fmt.Errorf("VM %s: %w", m.Name, err)
+		}
+	}
+	if err := s.check(); err != nil {
+		return err
+	}
+	if o.Warn != nil {
+		for _, warning := range s.warnings() {
+			o.Warn(warning)
+		}
+	}
+	return s.render(out)
+}
+
+func (s *snippet) addHost(m *machine) error {
+	r := worker
+	if slices.Contains(s.Members, m) {
+		r = master
+	}
+	h, err := newHost(m, r)
+	if err != nil {
+		return err
+	}
+	switch twin := slices.IndexFunc(s.Hosts, func(other *host) bool { return other.BootMAC == h.BootMAC }); {
+	case twin >= 0:
+		return fmt.Errorf("its MAC address %s is also that of %s", h.BootMAC, s.Hosts[twin].Name)
+	case s.HasBMC() && h.BMCAddress == "":
+		return errors.New("its BMC address is unknown; use --bmc-url")
+	case s.HasBMC() && h.Username == "":
+		return fmt.Errorf("it has no annotation %s; add one, or use --username and --password-file", markers.Credentials)
+	}
+	h.Used = h.Used && !s.Reinstall
+	h.Static, err = s.staticConfigOf(h)
+	s.Hosts = append(s.Hosts, h)
+	return err
+}
+
+// check refuses what the installer would reject.
+func (s *snippet) check() error {
+	switch {
+	case s.For("abi", "ipi") && len(s.Members) > 0 && !s.NewCluster():
+		return fmt.Errorf("%s installs a new cluster and needs all %d members; to add a member to a running cluster, "+
+			"use the kind baremetalhost with --target-namespace openshift-machine-api, and create a Machine for it",
+			s.Options.Kind, s.Spec.Replicas)
+	case s.For("abi", "ipi") && slices.ContainsFunc(s.Hosts[len(s.Members):], func(h *host) bool { return h.Architecture != s.WorkerArchitecture() }):
+		return errors.New("the workers have different architectures; select those of one")
+	}
+	return nil
+}
+
+func (s *snippet) usedHosts() string {
+	var names []string
+	for _, h := range s.Hosts {
+		if h.Used {
+			names = append(names, h.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+func (s *snippet) render(out io.Writer) error {
+	all := template.New("")
+	all.Funcs(template.FuncMap{
+		// Unquoted, some names, passwords and MAC addresses parse as numbers. YAML supports all of Go's escapes.
+		"q": func(value any) string { return fmt.Sprintf("%q", value) },
+		// include renders a template and indents all lines but the first.
+		"include": func(name string, data any, indent int) (string, error) {
+			var text strings.Builder
+			err := all.ExecuteTemplate(&text, name, data)
+			return strings.ReplaceAll(strings.TrimSpace(text.String()), "\n", "\n"+strings.Repeat(" ", indent)), err
+		},
+		"snippet": func() *snippet { return s },
+	})
+	return template.Must(all.ParseFS(templates, "templates/*")).ExecuteTemplate(out, string(s.Options.Kind), s)
+}
+
+// For reports whether one of the kinds is being rendered.
+func (s *snippet) For(kinds ...Kind) bool { return slices.Contains(kinds, s.Options.Kind) }
+
+// NewCluster reports whether all members are selected. Otherwise the hosts are added to a cluster.
+func (s *snippet) NewCluster() bool {
+	return s.Spec.Replicas > 0 && len(s.Members) == int(s.Spec.Replicas)
+}
+
+// HasBMC reports whether the snippet lists BMCs. The agent's own files do not.
+func (s *snippet) HasBMC() bool { return !s.For("abi") || s.NewCluster() && s.Spec.Replicas > 1 }
+
+// UserManaged reports whether an external load balancer serves the VIPs.
+func (s *snippet) UserManaged() bool { return s.Spec.Cluster.LoadBalancer == v1alpha1.UserManaged }
+
+// WorkerArchitecture returns that of the last worker, or of the members if there is none.
+func (s *snippet) WorkerArchitecture() string { return s.Hosts[len(s.Hosts)-1].Architecture }
+
+// EtcdDevice returns the path of the etcd disk if all selected members have the same one, because one manifest
+// configures them all.
+func (s *snippet) EtcdDevice() (device string) {
+	for i, h := range s.Hosts[:len(s.Members)] {
+		path, _ := h.etcdDevice()
+		if i > 0 && path != device {
+			return ""
+		}
+		device = path
+	}
+	return device
+}
+
+// CABundle returns the CAs as PEM.
+func (s *snippet) CABundle() string {
+	var bundle strings.Builder
+	for _, ca := range s.CAs {
+		bundle.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ca.Raw}))
+	}
+	return bundle.String()
+}

@@ -1,0 +1,95 @@
+package snippets
+
+import (
+	"crypto/x509"
+	"slices"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// warnings returns the reasons why the snippet may not install. It makes no connection, because the installer's view of
+// the network is not this command's.
+func (s *snippet) warnings() []string {
+	warnings := []string{s.usedWarning(), s.etcdWarning(), s.namespaceWarning()}
+	if s.HasBMC() {
+		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
+	}
+	if s.NewCluster() && s.For("abi", "ipi", "ztp") {
+		warnings = append(warnings, s.clusterWarnings()...)
+	}
+	if s.For("abi", "ipi", "ztp", "hosted") {
+		warnings = append(warnings, s.hostWarnings(s.sizeProblem)...)
+	}
+	warnings = append(warnings, s.hostWarnings((*host).efiProblem)...)
+	return slices.DeleteFunc(warnings, func(warning string) bool { return warning == "" })
+}
+
+// hostWarnings returns one warning for all hosts that have the same problem.
+func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string) {
+	names := map[string][]string{}
+	for _, h := range s.Hosts {
+		if problem := problemOf(h); problem != "" {
+			names[problem] = append(names[problem], h.Name)
+		}
+	}
+	for problem, hosts := range names {
+		warnings = append(warnings, text.Join(hosts, ", ", 10)+": "+problem)
+	}
+	slices.Sort(warnings)
+	return warnings
+}
+
+func (s *snippet) usedWarning() string {
+	switch used := s.usedHosts(); {
+	case used == "" || s.For("abi"):
+		return ""
+	case s.For("ipi", "ztp"):
+		return "the installer will overwrite the disks of " + used + ", which may contain data; select others with --member"
+	default:
+		return "printed as externallyProvisioned, because their disks may contain data: " + used + "; use --reinstall to let Metal3 overwrite them"
+	}
+}
+
+func (s *snippet) etcdWarning() string {
+	hasDisk := func(h *host) bool {
+		_, present := h.etcdDevice()
+		return present
+	}
+	if s.EtcdDevice() == "" && slices.ContainsFunc(s.Hosts[:len(s.Members)], hasDisk) {
+		return "etcd will use the root disk: the disk named etcd must be a virtio disk with the same serial on every member"
+	}
+	return ""
+}
+
+func (s *snippet) addressWarning() string {
+	if service := s.Hosts[0].Address.Service; bmc.IsInCluster(service.Hostname()) {
+		return "the BMC address " + service.Hostname() + " resolves only inside the hosting cluster; use --bmc-url, or set spec.bmc.url"
+	}
+	return ""
+}
+
+func (s *snippet) certificateWarning() string {
+	service := s.Hosts[0].Address.Service
+	now := time.Now()
+	current := slices.DeleteFunc(slices.Clone(s.CAs), func(c *x509.Certificate) bool { return now.Before(c.NotBefore) || now.After(c.NotAfter) })
+	// A certificate with names is the server's own, so it must match. Any other may have signed one that does.
+	mayVerify := func(c *x509.Certificate) bool {
+		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(service.Hostname()) == nil
+	}
+	switch {
+	case s.Insecure || !service.UsesTLS() || s.For("ztp") && len(s.CAs) == 0: // ZTP's default templates do not verify
+		return ""
+	case len(s.CAs) == 0:
+		return "the installer will reject the BMC's certificate unless it already trusts its CA, and the generated one is self-signed; use --ca-file or --insecure"
+	case len(current) == 0:
+		return "verification will fail: every certificate in --ca-file has expired or is not valid yet"
+	case !slices.ContainsFunc(current, mayVerify):
+		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; see server.tls.hosts"
+	case !s.For("abi", "ipi"):
+		return "this kind has no field for the CA; give it to Ironic as the comment in the output says"
+	default:
+		return ""
+	}
+}

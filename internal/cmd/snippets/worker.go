@@ -1,0 +1,74 @@
+package snippets
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/labels"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// listWorkers returns the matching VMs by name. It omits those of any control plane, which often share the label that
+// exposes a VM and must not be installed as workers.
+func (p *ControlPlane) listWorkers(ctx context.Context, c client.Reader, selector labels.Selector) ([]kubevirtv1.VirtualMachine, error) {
+	if selector == nil {
+		return nil, nil
+	}
+	var list kubevirtv1.VirtualMachineList
+	if err := c.List(ctx, &list, client.InNamespace(p.Namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return nil, fmt.Errorf("namespace %s: %w", p.Namespace, err)
+	}
+	memberNames := members.Names(p.VirtualizedControlPlane)
+	vms := slices.DeleteFunc(list.Items, func(vm kubevirtv1.VirtualMachine) bool {
+		return vm.Labels[markers.Cluster] != "" || slices.Contains(memberNames, vm.Name)
+	})
+	if len(vms) == 0 {
+		return nil, fmt.Errorf("no worker VM in namespace %s matches %s; VMs with the label %s are control plane members", p.Namespace, selector, markers.Cluster)
+	}
+	slices.SortFunc(vms, func(a, b kubevirtv1.VirtualMachine) int { return cmp.Compare(a.Name, b.Name) })
+	return vms, nil
+}
+
+// readWorkers leaves the BMC address and credentials empty if they are unknown, because not every snippet needs them.
+func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selection, vms []kubevirtv1.VirtualMachine) error {
+	service := cmp.Or(s.BMC, p.service())
+	for i := range vms {
+		vm := &vms[i]
+		if !s.Includes(vm.Name) {
+			continue
+		}
+		m := &machine{Member: &members.Member{VM: vm}, Login: s.Login}
+		m.Name, m.BMCSecretName = vm.Name, vm.Annotations[markers.Credentials]
+		if service != "" {
+			m.Address = bmc.AddressOf(service, vm.Namespace, vm.Name)
+			m.BMCAddress = m.Address.String()
+		}
+		if m.BMCSecretName != "" {
+			if err := m.readLogin(ctx, c, bmc.VMLogin); err != nil {
+				return fmt.Errorf("VM %s: %w", vm.Name, err)
+			}
+		}
+		if err := m.ReadDisks(ctx, c, nil); err != nil {
+			return fmt.Errorf("VM %s: %w", vm.Name, err)
+		}
+		p.Workers = append(p.Workers, m)
+	}
+	return nil
+}
+
+// service returns the members' BMC server, or "".
+func (p *ControlPlane) service() bmc.Service {
+	for _, status := range p.Status.Members {
+		if address, err := bmc.ParseAddress(status.BMCAddress); err == nil {
+			return address.Service
+		}
+	}
+	return ""
+}

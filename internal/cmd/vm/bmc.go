@@ -1,0 +1,125 @@
+package vm
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// targetBMC sends one VM's Redfish requests, each once.
+type targetBMC struct {
+	*target
+	client *bmc.Client
+}
+
+func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.NewClient()} }
+
+// resource holds the fields read from a system, CD drive, task or response.
+type resource struct {
+	PowerState redfish.PowerState
+	Boot       bootOverride
+	Status     struct{ Conditions messages }
+	Oem        struct {
+		KubeVirt struct {
+			risk.Report
+			ControlPlane           string
+			InstanceUID            string
+			RebootRepeatsInstaller bool
+			LosesBootEntries       bool
+			Member                 struct {
+				Members     int
+				MayHoldData bool
+			}
+			// UploadVolume is set on a task that waits for a file.
+			UploadVolume string
+		}
+	}
+	Actions struct{ Oem map[string]any }
+
+	Image    string
+	Inserted bool
+
+	// TaskMonitor is empty when there is nothing to wait for.
+	TaskMonitor     string
+	TaskStatus      redfish.Health
+	PercentComplete int
+	Messages        messages
+
+	// Error holds the warnings of an action that has succeeded without a task.
+	Error struct {
+		Messages messages `json:"@Message.ExtendedInfo"`
+	}
+}
+
+// message is that of a response or a task, which has MessageSeverity, or a condition, which has Severity.
+type message struct{ Message, MessageSeverity, Severity string }
+
+type messages []message
+
+func (m messages) appendTo(text string) string {
+	separator := ": "
+	for _, entry := range m {
+		text += separator + entry.Message
+		separator = " "
+	}
+	return text
+}
+
+// since returns those that are not among the earlier ones.
+func (m messages) since(earlier messages) messages {
+	return slices.DeleteFunc(slices.Clone(m), func(entry message) bool { return slices.Contains(earlier, entry) })
+}
+
+type object map[string]any
+
+// get never takes the state of a recreated VM for that of the selected one.
+func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
+	if path == b.systemPath() {
+		err = b.access.ReadSystem(ctx, b.client, &res)
+		return res, err
+	}
+	err = b.client.Get(ctx, path, &res)
+	return res, withFlags(err)
+}
+
+// readSystem names the flags that can fix a failure to connect.
+func (b targetBMC) readSystem(ctx context.Context) (resource, error) {
+	system, err := b.get(ctx, b.systemPath())
+	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
+		return system, fmt.Errorf("%w (see --bmc-url)", err)
+	}
+	return system, cmdutil.ExplainTLSError(err)
+}
+
+func (b targetBMC) systemPath() string { return b.access.Address.Path() }
+
+func (b targetBMC) drivePath() string { return b.systemPath() + "/VirtualMedia/Cd" }
+
+// readSystemAndImage returns an empty image unless one is inserted.
+func (b targetBMC) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
+	if system, err = b.readSystem(ctx); err != nil {
+		return system, "", err
+	}
+	drive, err := b.get(ctx, b.drivePath())
+	if err != nil || !drive.Inserted {
+		return system, "", err
+	}
+	return system, drive.Image, nil
+}
+
+func (b targetBMC) ejectMedia(ctx context.Context) error {
+	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
+}
+
+func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType) (response resource, err error) {
+	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType}, &response)
+	return response, err
+}

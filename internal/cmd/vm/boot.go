@@ -1,0 +1,161 @@
+package vm
+
+import (
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// bootOptions configures [targets.boot].
+type bootOptions struct {
+	image    *image
+	accepted consent
+	dryRun   bool
+	// quorumFlag is that of [change].
+	quorumFlag string
+	// diskFirst puts the disk before the image for this boot. It annotates the VMs through cluster.
+	diskFirst bool
+	cluster   client.Writer
+}
+
+// cleanupTimeout limits each request that goes on after an interruption.
+const cleanupTimeout = 30 * time.Second
+
+// firmwareTimeout limits the wait for the firmware's word on the image, which some never give. Tests change it.
+var firmwareTimeout = 45 * time.Second
+
+// boot boots the VMs from the image once and prints progress until they run. It changes nothing unless all pass their
+// checks; after that, one failure does not stop the others.
+func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error {
+	var sending *uploads
+	if o.image.file != nil && !o.dryRun {
+		sending = newUploads(o.image, len(vms), out)
+		defer sending.close()
+		out = sending.bar
+	}
+	ctx, stopUploads := context.WithCancel(ctx)
+	defer stopUploads()
+	return vms.apply(ctx, out, change{
+		verb: "boot", action: risk.BootImage, accepted: o.accepted, quorumFlag: o.quorumFlag, dryRun: o.dryRun,
+		create: func(t *tracker) operation { return &bootOperation{tracker: t, bootOptions: o, uploads: sending} },
+	})
+}
+
+type bootOperation struct {
+	*tracker
+	bootOptions
+	// uploads is nil for a URL.
+	uploads *uploads
+	request bootRequest
+	// mayContinue is true if the command has left a task behind, or cannot tell.
+	mayContinue bool
+}
+
+// check judges the image before the consent, so that nobody adds a flag only to learn that the image cannot boot.
+func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.Risk, err error) {
+	if b.request, err = newBootRequest(b.before, b.image, b.mayOverwrite()); err != nil {
+		return nil, err
+	}
+	preview := b.request
+	preview.OverwriteData = preview.OverwriteData || b.before.hasRisk(risk.DataOverwritten)
+	unchecked, err := b.dryRunBoot(ctx, preview)
+	if err != nil {
+		return nil, err
+	}
+	b.isUnchecked = unchecked != ""
+	if b.isUnchecked {
+		b.warn(unchecked, "")
+	}
+	if b.mustAnnotate() {
+		if err := b.annotateDiskFirst(ctx, `"true"`, client.DryRunAll); err != nil {
+			return nil, err
+		}
+	}
+	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" {
+		b.report("after this one boot, the VM boots from " + text.Printable(next))
+	}
+	risks = slices.Clone(risks)
+	for i := range risks {
+		if risks[i].ID == risk.GuestRunning { // the server does not know which restart a client will ask for
+			risks[i].Message += " That cuts the power, without a shutdown."
+		}
+	}
+	return slices.DeleteFunc(risks, func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
+}
+
+// mayOverwrite overrules a server of an earlier release, which knows of blank disks only while the controller runs.
+func (b *bootOperation) mayOverwrite() bool {
+	return b.accepted.covers(risk.DataOverwritten) || b.hasReleasedServer
+}
+
+func (b *bootOperation) run(ctx context.Context) error {
+	if b.mustAnnotate() {
+		return b.withDiskFirst(ctx, b.bootImage)
+	}
+	return b.bootImage(ctx)
+}
+
+func (b *bootOperation) bootImage(ctx context.Context) error {
+	b.report("inserting the image")
+	monitor, err := b.startTask(ctx)
+	if err != nil {
+		return err
+	}
+	if err := b.waitForTask(ctx, monitor); err != nil {
+		return b.leaveTask(ctx, monitor, err)
+	}
+	if b.uploads != nil {
+		b.uploads.finish(b.Name)
+	}
+	if err := b.awaitFirmware(ctx); err != nil {
+		return err
+	}
+	switch {
+	case b.before.hasRisk(risk.InstallerRepeats) && !b.diskFirst:
+		b.report("started with the image; when the installer has finished, restart it with `kubevirt-redfish power restart --force`")
+	case b.diskFirst:
+		b.report("started; without rebootPolicy the disk comes first, and the image runs only if the disk does not boot")
+	default:
+		b.report("started with the image")
+	}
+	return nil
+}
+
+// awaitFirmware returns an error only if the firmware has passed over the image, or the VM has been recreated. The boot
+// has succeeded if the firmware says nothing.
+func (b *bootOperation) awaitFirmware(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, firmwareTimeout)
+	defer cancel()
+	var boot risk.ImageBoot
+	err := cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		system, err := b.get(ctx, b.systemPath())
+		if err != nil {
+			return false, err
+		}
+		current := system.Oem.KubeVirt
+		isAboutLastAttempt := current.ImageBoot.State != "" && current.InstanceUID == b.before.Oem.KubeVirt.InstanceUID
+		if isAboutLastAttempt { // this replica is behind
+			return false, nil
+		}
+		if boot = current.ImageBoot; boot.State == risk.ImagePending {
+			b.report("waiting for the firmware")
+		}
+		return boot.State != risk.ImagePending, nil
+	})
+	if errors.Is(err, bmcaccess.ErrOtherVM) {
+		return err
+	}
+	if boot.State == risk.ImagePassedOver {
+		return errors.New(text.Printable(boot.Message))
+	}
+	return nil
+}

@@ -1,0 +1,181 @@
+package vm
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// bootRequest holds the parameters of the action.
+type bootRequest struct {
+	Image string
+	sourceAccess
+	ResetType       redfish.ResetType
+	OverwriteData   bool
+	UploadSizeBytes int64  `json:",omitempty"`
+	UploadID        string `json:"UploadId,omitempty"`
+	DryRun          bool   `json:",omitempty"`
+}
+
+// newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
+// since.
+func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, error) {
+	if _, offered := system.Actions.Oem["#"+bootimage.Action]; !offered {
+		return bootRequest{}, errors.New("the server lacks the action " + bootimage.Action + "; upgrade it to the version of this command")
+	}
+	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart, OverwriteData: overwrite}
+	if system.PowerState == redfish.PowerOff {
+		r.ResetType = redfish.ResetOn
+	}
+	if i.file == nil {
+		return r, nil
+	}
+	r.UploadSizeBytes = i.file.Size()
+	r.UploadID = i.uploadID
+	return r, localRefusal(i.file.Check(system.Oem.KubeVirt.NextFirmware))
+}
+
+// bootPath is not the advertised target, whose ID may be a bare name.
+func (b targetBMC) bootPath() string { return b.systemPath() + "/Actions/Oem/" + bootimage.Action }
+
+func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, err error) {
+	err = b.client.Send(ctx, http.MethodPost, b.bootPath(), r, &task)
+	return task, withFlags(err)
+}
+
+// serverCannotSay is the warning for a server that accepts an image in the same way whether or not it has read it.
+const serverCannotSay = "The server is too old to say whether it could check the image."
+
+// dryRunBoot returns a warning unless the image is known to have been checked.
+func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked string, err error) {
+	r.DryRun = true
+	var response resource
+	header, err := b.client.Exchange(ctx, http.MethodPost, b.bootPath(), r, &response)
+	if err != nil {
+		return "", withFlags(err)
+	}
+	if header.Get(bootimage.CheckedHeader) == "true" || bootimage.IsUpload(r.Image) { // newBootRequest has checked a file
+		return "", nil
+	}
+	for _, m := range response.Error.Messages {
+		if bootimage.IsUnchecked(m.Message) {
+			return m.Message, nil
+		}
+	}
+	return serverCannotSay, nil
+}
+
+// startTask returns the path of the task's monitor.
+func (b *bootOperation) startTask(ctx context.Context) (monitor string, err error) {
+	var lost error
+	err = b.retry(ctx, func(ctx context.Context) error {
+		if lost != nil {
+			if err := b.checkRepeatable(ctx); err != nil {
+				return err
+			}
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		// An interruption waits for the response, without which it could not cancel the task.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+		defer cancel()
+		task, err := b.postBoot(ctx, b.request)
+		if cmdutil.IsTransient(err) {
+			lost = err
+		}
+		b.reportWarnings(task)
+		monitor = task.TaskMonitor
+		return err
+	})
+	if err != nil && lost != nil {
+		b.mayContinue = true
+		return "", fmt.Errorf("%w; an earlier attempt may have been accepted (%w), so check %s power status", err, lost, cmdutil.Program)
+	}
+	if err == nil && monitor == "" {
+		return "", errors.New("the BMC has accepted the action without a task")
+	}
+	return monitor, err
+}
+
+// checkRepeatable keeps a lost response from running the installer twice. The server answers a repetition with the
+// running task, but starts anew after that. It then refuses On, unless the installer has powered off and left its image.
+func (b *bootOperation) checkRepeatable(ctx context.Context) error {
+	if b.uploads != nil && b.uploads.vms == 1 { // nothing can run before the file is sent
+		return nil
+	}
+	errUnsafe := errors.New("the request is not repeated, because the image could run twice")
+	if b.request.ResetType != redfish.ResetOn {
+		return errUnsafe
+	}
+	system, inserted, err := b.readSystemAndImage(ctx)
+	if err == nil && inserted == b.request.Image && system.PowerState != redfish.PowerPoweringOn {
+		return errUnsafe
+	}
+	return err
+}
+
+// waitForTask relies on the monitor responding with the task only while that runs.
+func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
+	return b.poll(ctx, monitor, func(task resource) (bool, error) {
+		if task.TaskMonitor == "" {
+			return true, nil
+		}
+		b.report(describeTask(task))
+		if b.uploads == nil {
+			return false, nil
+		}
+		if err := b.uploads.ensure(ctx, b.Name, task.Oem.KubeVirt.UploadVolume); err != nil {
+			return false, errors.New(err.Error()) // it has had its retries, so it must not look transient
+		}
+		return false, nil
+	})
+}
+
+// describeTask rounds the percentage, so that an import prints ten lines at most.
+func describeTask(task resource) string {
+	if task.TaskStatus == redfish.HealthWarning {
+		return task.Messages.appendTo("waiting until the server's timeout (Ctrl-C cancels the boot)")
+	}
+	if percent := task.PercentComplete / 10 * 10; percent > 0 {
+		return task.Messages.appendTo(fmt.Sprintf("importing, %d%%", percent))
+	}
+	return task.Messages.appendTo("waiting")
+}
+
+// leaveTask ends a wait that has failed. It cancels the task on Ctrl-C, and if the task would wait for a file in vain.
+func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure error) error {
+	switch {
+	case bmc.HasStatus(failure, http.StatusConflict): // the task has failed, and the server has undone it
+		return failure
+	case bmc.HasStatus(failure, http.StatusNotFound):
+		return fmt.Errorf("another request has replaced this one, or the VM is gone: %w", failure)
+	case errors.Is(ctx.Err(), context.Canceled), b.uploads != nil && !b.uploads.isComplete(b.Name):
+		return fmt.Errorf("%w; %s", failure, b.cancelTask(ctx, monitor))
+	default:
+		b.mayContinue = true
+		return fmt.Errorf("%w; the BMC will still start the VM when it can, unless `power off` or the web UI cancels that", failure)
+	}
+}
+
+// cancelTask describes the outcome.
+func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+	defer cancel()
+	err := b.retry(ctx, func(ctx context.Context) error { return b.client.Send(ctx, http.MethodDelete, monitor, nil, nil) })
+	switch {
+	case err == nil:
+		return "the boot was cancelled"
+	case bmc.HasStatus(err, http.StatusConflict):
+		return "it is too late to cancel the boot: " + err.Error()
+	default:
+		b.mayContinue = true
+		return "failed to cancel the boot, so the VM may still start with the image: " + err.Error()
+	}
+}

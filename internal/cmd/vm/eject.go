@@ -1,0 +1,71 @@
+package vm
+
+import (
+	"context"
+	"io"
+	"net/http"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// eject ejects the VMs' images, and clears a boot override for the CD or, with clearAny, for any target.
+func (vms targets) eject(ctx context.Context, out io.Writer, accepted consent, clearAny bool) error {
+	return vms.apply(ctx, out, change{
+		verb: "eject the image of", action: risk.Eject, accepted: accepted,
+		create: func(t *tracker) operation { return &ejectOperation{tracker: t, clearAny: clearAny} },
+	})
+}
+
+type ejectOperation struct {
+	*tracker
+	clearAny bool
+	inserted bool
+}
+
+func (e *ejectOperation) check(ctx context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	drive, err := e.get(ctx, e.drivePath())
+	if e.inserted = drive.Inserted; !e.inserted {
+		return nil, err
+	}
+	return risks, nil
+}
+
+// run also ejects from an empty drive, which clears a failed import.
+func (e *ejectOperation) run(ctx context.Context) error {
+	// The override goes first: without the image, it would select the VM's own CD-ROMs.
+	if boot := e.before.Boot; boot.isArmed() && (e.clearAny || boot.targetsCD()) {
+		if err := e.retry(ctx, e.clearBootOverride); err != nil {
+			return err
+		}
+		e.report("cleared the boot override")
+	}
+	if err := e.retry(ctx, e.ejectMedia); err != nil {
+		return err
+	}
+	if e.inserted {
+		e.report("ejected")
+	} else {
+		e.report("no image is inserted")
+	}
+	return nil
+}
+
+func (b targetBMC) clearBootOverride(ctx context.Context) error {
+	boot := object{"BootSourceOverrideEnabled": redfish.BootDisabled, "BootSourceOverrideTarget": redfish.BootNone}
+	return b.client.Send(ctx, http.MethodPatch, b.systemPath(), object{"Boot": boot}, nil)
+}
+
+// bootOverride is a system's property Boot.
+type bootOverride struct {
+	Enabled redfish.BootOverrideEnabled `json:"BootSourceOverrideEnabled"`
+	Target  redfish.BootSource          `json:"BootSourceOverrideTarget"`
+}
+
+func (b bootOverride) isArmed() bool {
+	return b.Enabled != redfish.BootDisabled && b.Target != redfish.BootNone
+}
+
+func (b bootOverride) targetsCD() bool {
+	return b.Target == redfish.BootCd || b.Target == redfish.BootHTTP
+}

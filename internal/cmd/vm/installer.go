@@ -1,0 +1,134 @@
+package vm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+	"k8s.io/utils/ptr"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// Installer is the command boot for one member, as a step of another command.
+type Installer struct{ flags bootFlags }
+
+// NewInstaller adds --iso and the flags that say how to reach the BMC to cmd.
+func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
+	i := &Installer{}
+	i.flags.factory = factory
+	i.flags.reinstall = true
+	i.flags.image.addTo(cmd)
+	i.flags.accepted.addTo(cmd)
+	i.flags.bmc.AddTo(cmd)
+	return i
+}
+
+// Validate checks the flags. They are optional as a whole, but each needs --iso.
+func (i *Installer) Validate(cmd *cobra.Command) error {
+	f := &i.flags
+	hasImageFlags := cmd.Flags().Changed("iso") || f.image != (imageFlags{})
+	if !hasImageFlags && !f.bmc.IsSet() && len(f.accepted) == 0 {
+		return nil
+	}
+	return cmp.Or(f.bmc.Validate(f.factory, cmd), f.image.validate(f.factory, cmd))
+}
+
+// HasImage reports whether --iso is set. Without it there is nothing to boot.
+func (i *Installer) HasImage() bool { return i.flags.image.iso != "" }
+
+// imageUnchecked is the risk of deleting a member for an image that may not boot. It belongs to one request, so no system
+// lists it.
+const imageUnchecked risk.ID = "ImageUnchecked"
+
+// Check changes nothing, and fails if Boot would. It also fails if the image could not be checked, unless the user has
+// accepted that. It then returns a warning.
+func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) (unchecked string, err error) {
+	vms, err := i.read(ctx, cmd, c, m)
+	if err != nil {
+		return "", err
+	}
+	image, err := i.flags.image.open(ctx, cmd, c)
+	if err != nil {
+		return "", err
+	}
+	defer image.close()
+	unchecked, err = vms[0].checkSuccessor(ctx, image)
+	if unchecked != "" && !i.flags.accepted.covers(imageUnchecked) {
+		return "", fmt.Errorf("--iso: %s Correct the URL or give a local file; to go ahead anyway, use --accept-risk %s", unchecked, imageUnchecked)
+	}
+	return unchecked, err
+}
+
+// checkSuccessor fails if a new VM in the place of this one could not boot the image, and warns if that is unknown.
+func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string, err error) {
+	b := t.connect()
+	defer b.client.CloseIdleConnections()
+	system, err := b.readSystem(ctx)
+	if err != nil {
+		return "", fmt.Errorf("member %s: %w", t.Name, err)
+	}
+	request, err := newBootRequest(system, i, true)
+	if err != nil {
+		return "", err
+	}
+	unchecked, err = b.dryRunBoot(ctx, request)
+	// A conflict is about the state of the old VM, which may well be broken. The server has then not looked at the image.
+	if bmc.HasStatus(err, http.StatusConflict) || unchecked == serverCannotSay {
+		unchecked, err = checkURL(ctx, i, system.Oem.KubeVirt.NextFirmware)
+	}
+	if err != nil {
+		return "", fmt.Errorf("--iso: %w", err)
+	}
+	return text.Printable(unchecked), nil
+}
+
+// imageProbeTimeout leaves time for a distant server. Tests raise it.
+var imageProbeTimeout = 30 * time.Second
+
+// checkURL makes the server's check from this machine. It fails only if the image is a URL that is certain not to boot.
+func checkURL(ctx context.Context, i *image, firmware iso.Firmware) (unchecked string, err error) {
+	if i.file != nil {
+		return "", nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
+	defer cancel()
+	source := imagesource.Source{
+		URL: i.uri, UserName: i.access.UserName, Password: i.access.Password, Unverified: !ptr.Deref(i.access.VerifyCertificate, true),
+	}
+	prober := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
+	seen, err := imagesource.InspectISO(ctx, prober, source)
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return "", localRefusal(err)
+	}
+	return bootimage.Unchecked(err), localRefusal(seen.ISO.Check(firmware))
+}
+
+// Boot boots the member from the image once, and prints its progress. The caller must have the user's consent to
+// overwrite its disks.
+func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) error {
+	vms, err := i.read(ctx, cmd, c, m)
+	if err != nil {
+		return err
+	}
+	return i.flags.boot(ctx, cmd, c, vms)
+}
+
+// MemberKey names a member in the connection's namespace.
+type MemberKey struct{ ControlPlane, Name string }
+
+func (i *Installer) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) (targets, error) {
+	i.flags.plane = m.ControlPlane
+	i.flags.members = []string{m.Name}
+	return i.flags.read(ctx, cmd, c)
+}

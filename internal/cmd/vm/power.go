@@ -1,0 +1,142 @@
+package vm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// power sends the VMs a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
+// answer.
+func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType, confirm confirmation) error {
+	return vms.apply(ctx, out, change{
+		verb: "change the power state of", action: resetActions[resetType], confirm: confirm,
+		create: func(t *tracker) operation { return &resetOperation{tracker: t, resetType: resetType} },
+	})
+}
+
+var resetActions = map[redfish.ResetType]risk.Action{
+	redfish.ResetOn:               risk.Start,
+	redfish.ResetGracefulShutdown: risk.Stop, redfish.ResetForceOff: risk.Stop,
+	redfish.ResetGracefulRestart: risk.Restart, redfish.ResetForceRestart: risk.Restart,
+}
+
+type resetOperation struct {
+	*tracker
+	resetType redfish.ResetType
+}
+
+// check names the command that disarms an installer.
+func (r *resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	for i := range risks {
+		if risks[i].ID == risk.DataOverwritten {
+			risks[i].Resolution = fmt.Sprintf("To boot the disk, first run `%s eject vm/%s -n %s --clear-override`.",
+				cmdutil.Program, r.Name, r.selected.VM.Namespace)
+		}
+	}
+	return risks, nil
+}
+
+func (r *resetOperation) run(ctx context.Context) error {
+	r.report("sending reset " + string(r.resetType))
+	if err := r.sendReset(ctx, r.resetType); err != nil {
+		return err
+	}
+	err := r.wait(ctx)
+	if err != nil && ctx.Err() != nil {
+		return fmt.Errorf("%w; the BMC has accepted the reset and will complete it", context.Cause(ctx))
+	}
+	return err
+}
+
+func (r *resetOperation) wait(ctx context.Context) error {
+	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
+	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
+	replacesGuest := r.resetType != redfish.ResetOn || r.before.isShuttingDown()
+	oldGuest := replacesGuest && r.before.PowerState == redfish.PowerOn
+	return r.poll(ctx, r.systemPath(), func(system resource) (bool, error) {
+		on := system.PowerState == redfish.PowerOn
+		off := system.PowerState == redfish.PowerOff
+		oldGuest = oldGuest && on && system.Oem.KubeVirt.InstanceUID == r.before.Oem.KubeVirt.InstanceUID
+		if stopping && off || !stopping && on && !oldGuest {
+			r.report(string(system.PowerState))
+			return true, nil
+		}
+		if off {
+			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
+		}
+		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
+		return false, nil
+	})
+}
+
+func (r resource) isShuttingDown() bool {
+	return strings.Contains(r.Status.Conditions.appendTo(""), bmc.ShuttingDown)
+}
+
+// power is Unknown while the BMC has no connection to the cluster.
+func (r resource) power() string { return cmp.Or(string(r.PowerState), "Unknown") }
+
+// PowerReport is the output of the command power status.
+type PowerReport struct {
+	Members []MemberPower `json:"members"`
+}
+
+// MemberPower is a VM's state as its BMC reports it.
+type MemberPower struct {
+	Name       string `json:"name"`
+	PowerState string `json:"powerState"`
+	// Image is the inserted ISO.
+	Image      string `json:"image,omitempty"`
+	BMCAddress string `json:"bmcAddress"`
+	// NextBoot names the devices that the next start can boot, in order. Earlier servers do not say.
+	NextBoot []string `json:"nextBoot,omitempty"`
+}
+
+// readPower fails unless all VMs' BMCs answer.
+func (vms targets) readPower(ctx context.Context) (report PowerReport, err error) {
+	for _, m := range vms {
+		b := m.connect()
+		system, image, err := b.readSystemAndImage(ctx)
+		b.client.CloseIdleConnections()
+		if err != nil {
+			return PowerReport{}, fmt.Errorf("VM %s: %w", m.Name, err)
+		}
+		report.Members = append(report.Members, MemberPower{
+			Name: m.Name, PowerState: system.power(), Image: image, BMCAddress: m.access.Published, NextBoot: system.Oem.KubeVirt.NextBoot,
+		})
+	}
+	return report, nil
+}
+
+// writeText takes the title of the column with the names.
+func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string) error {
+	if format == cmdutil.Name {
+		names := make([]string, len(r.Members))
+		for i, m := range r.Members {
+			names[i] = m.Name
+		}
+		return cmdutil.VMType.WriteNames(w, names...)
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
+	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
+	for _, m := range append([]MemberPower{header}, r.Members...) {
+		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
+		if format == cmdutil.Wide {
+			cells = append(cells, text.Printable(m.BMCAddress))
+		}
+		_, _ = fmt.Fprintln(table, strings.Join(cells, "\t"))
+	}
+	return table.Flush()
+}

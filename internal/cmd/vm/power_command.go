@@ -1,0 +1,132 @@
+package vm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// resetTypes holds the graceful and the forced reset of each action.
+var resetTypes = map[string]struct{ graceful, forced redfish.ResetType }{
+	"on":      {redfish.ResetOn, redfish.ResetOn},
+	"off":     {redfish.ResetGracefulShutdown, redfish.ResetForceOff},
+	"restart": {redfish.ResetGracefulRestart, redfish.ResetForceRestart},
+}
+
+var powerActions = []string{"status", "on", "off", "restart"}
+
+type powerFlags struct {
+	targetFlags
+	action     string
+	all, force bool
+	reinstall  bool
+	output     cmdutil.Format
+}
+
+// NewPowerCommand returns the command power.
+func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
+	f := powerFlags{targetFlags: targetFlags{factory: factory}}
+	cmd := &cobra.Command{
+		Use:   "power status|on|off|restart NAME|vm/NAME...",
+		Short: "Show or change the power state of VMs or a control plane",
+		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
+			"It changes nothing if that would break quorum or lose data (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
+		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
+			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
+		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
+		Args:       f.validate,
+	}
+	f.addTo(cmd, 10*time.Minute)
+	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
+	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of several VMs that match --selector, or of one whole control plane, which then loses quorum")
+	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
+	cmd.Flags().BoolVar(&f.reinstall, "reinstall", false, "start even if a boot override would run an installer on disks that may contain data")
+	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
+	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
+		if f.action == "status" {
+			return f.writeStatus(ctx, cmd.OutOrStdout(), vms)
+		}
+		return f.change(ctx, cmd.OutOrStdout(), vms)
+	})
+}
+
+func (f *powerFlags) stops() bool { return f.action == "off" || f.action == "restart" }
+
+func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) error {
+	resetType := resetTypes[f.action].graceful
+	if f.force {
+		resetType = resetTypes[f.action].forced
+	}
+	return vms.power(ctx, out, resetType, f.confirmSelection)
+}
+
+// confirmSelection requires --all where a selector may have matched more than the user meant. Only those who select
+// exactly one control plane can be taken to mean that it loses quorum.
+func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (consent, error) {
+	isWhole := f.namesWholePlane() || isWholePlane(all)
+	needsAll := f.stops() && f.vms.Labels != nil && len(all) > 1
+	if f.all || !needsAll {
+		return f.accepted.with(risk.QuorumLoss, f.all && isWhole).with(risk.DataOverwritten, f.reinstall), nil
+	}
+	remedy := "which also needs --accept-risk " + string(risk.QuorumLoss)
+	if isWhole {
+		remedy = "which --all accepts"
+	}
+	refusal := fmt.Sprintf("%d VMs match %s (%s); use --all to take them all down", len(all), f.vms.Labels, strings.Join(namesOf(all), ", "))
+	if planes := planesLosingQuorum(action, all); len(planes) > 0 {
+		refusal += "; control plane " + strings.Join(planes, " and ") + " would lose quorum, " + remedy
+	}
+	return nil, errors.New(text.Printable(refusal))
+}
+
+func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {
+	report, err := vms.readPower(ctx)
+	if err != nil {
+		return err
+	}
+	title := "MEMBER"
+	if f.vms.IsSet() {
+		title = "NAME"
+	}
+	return f.output.Write(out, report, func(w io.Writer) error { return report.writeText(w, f.output, title) })
+}
+
+func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {
+	if len(args) == 0 {
+		return errors.New("power requires status, on, off or restart, and the name of one control plane, vm/NAME or --selector")
+	}
+	if !slices.Contains(powerActions, args[0]) {
+		return fmt.Errorf("power requires status, on, off or restart, not %q%s", args[0], cmdutil.DidYouMean(args[0], powerActions))
+	}
+	f.action = args[0]
+	if err := f.parseArguments(cmd, args[1:]); err != nil {
+		return err
+	}
+	return cmp.Or(f.validateAction(), f.validateFlags(cmd))
+}
+
+func (f *powerFlags) validateAction() error {
+	switch {
+	case f.all && len(f.members) > 0:
+		return errors.New("--all and --member are mutually exclusive")
+	case f.stops() && f.plane != "" && !f.all && len(f.members) == 0:
+		return errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum")
+	case f.force && !f.stops():
+		return errors.New("--force applies only to off and restart")
+	case f.output != cmdutil.Text && f.action != "status":
+		return errors.New("--output applies only to status")
+	}
+	return nil
+}

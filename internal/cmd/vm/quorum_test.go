@@ -1,0 +1,92 @@
+package vm
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// setMetadata sets one of a member's labels or annotations.
+func (s *testEnv) setMetadata(t *testing.T, index int, field, key, value string) {
+	t.Helper()
+	patch := fmt.Appendf(nil, `{"metadata":{%q:{%q:%q}}}`, field, key, value)
+	require.NoError(t, s.cluster.Patch(t.Context(), s.VMs[index].DeepCopy(), client.RawPatch(types.MergePatchType, patch)))
+}
+
+// newHealthyEnv has three healthy members, and has counted no write.
+func newHealthyEnv(t *testing.T, protection string) *testEnv {
+	t.Helper()
+	s := newTestEnv(t, passThrough)
+	require.NotContains(t, s.run(t, "power on prod"), "error")
+	for i := range s.VMs {
+		s.setMetadata(t, i, "annotations", markers.ResetProtection, protection)
+		s.report(t, i, func(r *record.MemberReport) {
+			s.setMetadata(t, i, "annotations", markers.HealthyVMI, r.VMI)
+			r.Phase = record.MemberHealthy
+			r.Established = true
+			r.Unused = nil
+		})
+	}
+	canBeSpared := func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 2 }
+	s.awaitSystem(t, "prod-0", func(r resource) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
+	s.writes.Store(0)
+	return s
+}
+
+func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
+	s := newHealthyEnv(t, "Warn")
+	s.addPlainVM(t, "plain", map[string]string{"redfish-enabled": "true", "rack": "a"})
+	s.addPlainVM(t, "plain-clone", map[string]string{"redfish-enabled": "true", markers.Cluster: "prod"})
+	s.setMetadata(t, 0, "labels", "rack", "a")
+	s.setMetadata(t, 1, "labels", "rack", "a")
+	for _, selection := range []string{
+		"-l rack=a", "vm/prod-0 vm/prod-1", "vm/prod-0 vm/prod-1 vm/prod-2 vm/plain", "-l vcp-cluster=prod",
+	} {
+		require.Regexp(t, "prod-0: failed: .*no quorum.*use --accept-risk QuorumLoss", s.run(t, "power off --force --all "+selection))
+	}
+	require.Regexp(t, `3 VMs match rack=a \(plain, prod-0, prod-1\).*prod would lose quorum.*--accept-risk QuorumLoss`, s.run(t, "power restart -l rack=a"))
+
+	s.addPlainVM(t, "plain-copy", map[string]string{"redfish-enabled": "true", markers.Cluster: "prod", "rack": "a"})
+	require.Contains(t, s.run(t, "power off --all -l rack=a,vcp-cluster"), "use --accept-risk QuorumLoss", "a clone does not stand in for prod-2")
+	const whole = "-l vcp-cluster,!redfish-enabled"
+	require.Regexp(t, `\(prod-0, prod-1, prod-2\).*prod would lose quorum, which --all accepts`, s.run(t, "power off "+whole))
+	require.Zero(t, s.writes.Load())
+
+	out := s.run(t, "power off --force --all "+whole)
+	require.Equal(t, 3, strings.Count(out, "warning: The control plane has no quorum without these members"))
+	require.Equal(t, 3, strings.Count(out, ": Off\n"))
+}
+
+func TestRefusalOfBootSaysWhatRestartAccepts(t *testing.T) {
+	s := newHealthyEnv(t, "Warn")
+	require.Regexp(t, "no quorum.*cuts the power.*--restart also accepts the loss of quorum.*use --restart, or", s.boot(t, "prod --reinstall"))
+	require.NotContains(t, s.boot(t, "prod --member prod-0 --reinstall"), "quorum")
+	require.Contains(t, s.boot(t, "prod --member prod-0,prod-1 --reinstall --restart"), "use --accept-risk QuorumLoss")
+	require.Contains(t, s.boot(t, "prod --reinstall --restart --dry-run"), "no check has failed")
+	require.Zero(t, s.writes.Load())
+}
+
+func TestNothingIsSentIfResetProtectionWouldRefuseAPart(t *testing.T) {
+	s := newHealthyEnv(t, "Refuse")
+	const refusal = "(?s)Reset protection.*nothing was changed"
+	require.Regexp(t, refusal, s.boot(t, "prod --reinstall --restart"))
+	require.Regexp(t, refusal, s.run(t, "power off prod --all --accept-risk ResetRefused"))
+	for _, vm := range s.VMs { // as the command sees them
+		vm.Annotations[markers.ResetProtection] = "Refuse"
+		vm.Status.Ready = true
+	}
+	s.isReleased.Store(true)
+	require.Regexp(t, refusal, s.run(t, "power off prod --all"))
+	s.isReleased.Store(false)
+	require.Zero(t, s.writes.Load())
+	require.Contains(t, s.run(t, "power off vm/prod-0 --force"), "prod-0: Off\n")
+}

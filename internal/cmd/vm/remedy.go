@@ -1,0 +1,44 @@
+package vm
+
+import (
+	"errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+)
+
+const firmwareField = "spec.template.spec.domain.firmware.bootloader"
+
+const restartRemedy = "To cut its power and restart it, use --restart, which for a whole control plane also accepts the loss of quorum."
+
+// remedies has each of the server's remedies in the terms of boot and replace.
+var remedies = map[remedy.ID]string{
+	remedy.SetImageLogin:     "Use --iso-username, with the password in --iso-password-file.",
+	remedy.CorrectImageLogin: "Check --iso-username and its password.",
+	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
+	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
+	remedy.OverwriteData:     "To go ahead anyway, use --reinstall.",
+	remedy.Restart:           restartRemedy,
+	remedy.ForceRestart:      restartRemedy,
+	remedy.UseBIOS:           "Use an image for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
+	remedy.UseUEFI:           "Use an image for BIOS, or set " + firmwareField + " to {efi: {secureBoot: false}} in the VirtualMachine.",
+}
+
+// withFlags makes a refusal of the server name flags instead of parameters. It returns err.
+func withFlags(err error) error {
+	if refusal, ok := errors.AsType[*bmc.StatusError](err); ok && remedies[refusal.RemedyID] != "" {
+		refusal.Remedy = remedies[refusal.RemedyID]
+	}
+	return err
+}
+
+// localRefusal is withFlags for the result of a check that the command shares with the server.
+func localRefusal(err error) error {
+	if err == nil {
+		return nil
+	}
+	if cause, id := remedy.Split(err.Error()); id != "" {
+		return errors.New(cause + " " + remedies[id])
+	}
+	return err
+}

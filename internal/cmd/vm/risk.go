@@ -1,0 +1,116 @@
+package vm
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// consent holds the IDs of the risks that the user has accepted. It may have some that only a newer server knows.
+type consent []string
+
+func (c *consent) addTo(cmd *cobra.Command) {
+	cmd.Flags().StringSliceVar((*[]string)(c), "accept-risk", nil, "`IDS` of risks to go ahead despite, as a refusal names them")
+}
+
+// with returns a copy that also accepts the risk, if the flag that stands for it is set.
+func (c consent) with(id risk.ID, flag bool) consent {
+	if !flag {
+		return c
+	}
+	return append(slices.Clone(c), string(id))
+}
+
+func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
+
+// consentFlags holds the flags that are short for --accept-risk.
+var consentFlags = map[risk.ID]string{risk.DataOverwritten: "--reinstall", risk.GuestRunning: "--restart", risk.InstallerNeedsImage: "--force"}
+
+// flagFor returns the flag that accepts the risk.
+func (c change) flagFor(id risk.ID) string {
+	if id == risk.QuorumLoss && c.quorumFlag != "" {
+		return c.quorumFlag
+	}
+	return cmp.Or(consentFlags[id], "--accept-risk "+string(id))
+}
+
+// riskRemedies replaces the resolutions for which there is a flag.
+var riskRemedies = map[risk.ID]string{risk.InstallerRepeats: "If nothing on the disk boots, use --disk-first."}
+
+// risksOf returns what the server says about sending the action to this VM, as one of all.
+func (t *tracker) risksOf(action risk.Action, all []*tracker) (risks []risk.Risk) {
+	for _, r := range t.before.Oem.KubeVirt.Risks {
+		if slices.Contains(r.Actions, action) && t.countSiblingsWith(r.ID, all) >= r.MinSystems {
+			r.Resolution = cmp.Or(riskRemedies[r.ID], r.Resolution)
+			risks = append(risks, r)
+		}
+	}
+	return risks
+}
+
+// countSiblingsWith counts the VMs of this one's control plane that have the risk, including this one.
+func (t *tracker) countSiblingsWith(id risk.ID, all []*tracker) (n int) {
+	for _, other := range all {
+		if other.before.Oem.KubeVirt.ControlPlane == t.before.Oem.KubeVirt.ControlPlane && other.before.hasRisk(id) {
+			n++
+		}
+	}
+	return n
+}
+
+func (r resource) hasRisk(id risk.ID) bool {
+	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
+}
+
+// checkConsent names all risks that lack it, and their flags, at once.
+func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
+	var sentences, flags []string
+	for _, r := range risks {
+		if r.Consent == "" || c.accepted.covers(r.ID) {
+			continue
+		}
+		sentences = append(sentences, r.String())
+		if flag := c.flagFor(r.ID); !slices.Contains(flags, flag) {
+			flags = append(flags, flag)
+		}
+	}
+	if slices.Contains(flags, c.quorumFlag) { // even without that risk now: it may have come up by the next attempt
+		sentences = append(sentences, "For a whole control plane, "+c.quorumFlag+" also accepts the loss of quorum.")
+	}
+	if len(flags) == 0 {
+		return nil
+	}
+	remedy := "To go ahead anyway, use " + strings.Join(flags, " ")
+	if t.byPlane {
+		remedy += ", or select others with --member"
+	}
+	return errors.New(text.Printable(strings.Join(sentences, " ") + " " + remedy + "."))
+}
+
+// showRisks prints those that need no consent, and those that have it.
+func (t *tracker) showRisks(risks []risk.Risk, c change) {
+	for _, r := range risks {
+		isAccepted := c.accepted.covers(r.ID)
+		switch {
+		case r.Consent == "", isAccepted && c.dryRun:
+			t.warn(r.Message, r.Resolution)
+		case isAccepted: // it is too late for advice on how to avoid it
+			t.warn(r.Message, "")
+		}
+	}
+}
+
+// warn prints a warning unless it has been printed, perhaps with another remedy.
+func (t *tracker) warn(message, remedy string) {
+	if slices.ContainsFunc(t.warnings, func(shown string) bool { return strings.HasPrefix(message, shown) }) {
+		return
+	}
+	t.warnings = append(t.warnings, message)
+	t.report("warning: " + text.Printable(strings.TrimSpace(message+" "+remedy)))
+}

@@ -1,0 +1,82 @@
+package vm
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+)
+
+// target is a VM that a command works on through its BMC. It need not be a member.
+type target struct {
+	*members.Member
+	access *bmcaccess.Access
+	// selected and cluster are for a server that publishes no risks.
+	selected bmcaccess.Target
+	cluster  client.Reader
+	// byPlane is true if it was selected through its control plane, so that --member applies.
+	byPlane bool
+}
+
+type targets []*target
+
+// selectMembers returns the members of a control plane, or those of them in s.Members.
+func selectMembers(ctx context.Context, c client.Reader, s members.Selection) (selected []bmcaccess.Target, err error) {
+	plane, err := s.ReadPlane(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	names := members.Names(plane)
+	if err := s.CheckNames(names); err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		if !s.Includes(name) {
+			continue
+		}
+		m, err := members.Read(ctx, c, plane, name)
+		if err != nil {
+			return nil, fmt.Errorf("member %s: %w", name, err)
+		}
+		selected = append(selected, bmcaccess.Target{VM: m.VM, Plane: plane})
+	}
+	return selected, nil
+}
+
+// selectMemberSystems is selectMembers without Kubernetes.
+func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s members.Selection) ([]bmcaccess.Target, error) {
+	visible, size, err := finder.SelectMembers(ctx, s.Namespace, s.Name)
+	switch {
+	case err != nil:
+		return nil, err
+	case len(visible) == 0:
+		return nil, fmt.Errorf("control plane %s in namespace %s: %w", s.Name, s.Namespace, bmcaccess.ErrNoSystem)
+	case len(visible) < size && len(s.Members) == 0:
+		return nil, fmt.Errorf("this login sees only %d of the %d members of %s; name them with --member", len(visible), size, s.Name)
+	}
+	var names []string
+	for _, t := range visible {
+		names = append(names, t.VM.Name)
+	}
+	if err := s.CheckNames(names); err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(visible, func(t bmcaccess.Target) bool { return !s.Includes(t.VM.Name) }), nil
+}
+
+// readTargets treats a member the same however it was selected.
+func readTargets(ctx context.Context, c client.Reader, finder *bmcaccess.Finder, selected []bmcaccess.Target) (all targets, err error) {
+	for _, s := range selected {
+		t := &target{Member: &members.Member{MemberStatus: s.Status(), VM: s.VM}, selected: s, cluster: c}
+		if t.access, err = finder.Find(ctx, s); err != nil {
+			return nil, fmt.Errorf("VM %s: %w", t.Name, cmdutil.ExplainTLSError(err))
+		}
+		all = append(all, t)
+	}
+	return all, nil
+}
