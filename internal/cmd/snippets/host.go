@@ -33,7 +33,7 @@ type host struct {
 	Architecture   string
 	BootMAC        string
 	BootMode       vmpolicy.Firmware
-	RootDeviceHint map[string]string
+	RootDeviceHint rootDeviceHints
 	// Used is true if its disks may hold a cluster that the installer must not overwrite.
 	Used bool
 	// Static is nil for DHCP.
@@ -57,6 +57,22 @@ func newHost(m *machine, r role) (h *host, err error) {
 	}
 	h.RootDeviceHint, err = h.rootDeviceHint()
 	return h, err
+}
+
+// bootFields are the same in a BareMetalHost and in the formats from which installers create one.
+type bootFields struct {
+	BootMACAddress  quoted            `yaml:"bootMACAddress"`
+	BootMode        vmpolicy.Firmware `yaml:"bootMode"`
+	RootDeviceHints rootDeviceHints   `yaml:"rootDeviceHints"`
+}
+
+type rootDeviceHints struct {
+	DeviceName   quoted `yaml:"deviceName,omitempty"`
+	SerialNumber quoted `yaml:"serialNumber,omitempty"`
+}
+
+func (h *host) bootFields() bootFields {
+	return bootFields{BootMACAddress: quoted(h.BootMAC), BootMode: h.BootMode, RootDeviceHints: h.RootDeviceHint}
 }
 
 // bootMAC returns the address of a member's first interface, or of a worker's first that is not behind NAT.
@@ -91,21 +107,21 @@ func (h *host) efiProblem() string {
 }
 
 // rootDeviceHint identifies the root disk by device name if that is predictable, else by serial number.
-func (h *host) rootDeviceHint() (map[string]string, error) {
+func (h *host) rootDeviceHint() (rootDeviceHints, error) {
 	root, found := h.rootDisk()
 	if !found {
-		return nil, errors.New("it has no disk on a DataVolume or PersistentVolumeClaim to install to")
+		return rootDeviceHints{}, errors.New("it has no disk on a DataVolume or PersistentVolumeClaim to install to")
 	}
 	virtio, others := h.disksByBus()
 	switch {
 	case len(virtio) > 0 && virtio[0].Name == root.Name:
-		return map[string]string{"deviceName": "/dev/vda"}, nil
+		return rootDeviceHints{DeviceName: "/dev/vda"}, nil
 	case root.Serial != "":
-		return map[string]string{"serialNumber": root.Serial}, nil
+		return rootDeviceHints{SerialNumber: quoted(root.Serial)}, nil
 	case len(others) == 1 && (busOf(root) == kubevirtv1.DiskBusSATA || busOf(root) == kubevirtv1.DiskBusSCSI):
-		return map[string]string{"deviceName": "/dev/sda"}, nil
+		return rootDeviceHints{DeviceName: "/dev/sda"}, nil
 	default:
-		return nil, fmt.Errorf("the device name of its disk %q is not predictable; give the disk a serial, or make it the first virtio disk", root.Name)
+		return rootDeviceHints{}, fmt.Errorf("the device name of its disk %q is not predictable; give the disk a serial, or make it the first virtio disk", root.Name)
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 )
 
-// family holds what the templates print for an IP family.
+// family holds what snippets print for an IP family.
 type family struct {
 	Name network.Family
 	// Any is the destination of the default route.
@@ -22,15 +22,7 @@ var families = map[network.Family]family{
 	network.IPv6: {network.IPv6, netip.IPv6Unspecified(), netip.MustParsePrefix("fd01::/48"), netip.MustParsePrefix("fd02::/112"), 64},
 }
 
-// Families returns those of the cluster's subnets, in their order.
-func (s *snippet) Families() (all []family) {
-	for _, name := range s.Network.Families {
-		all = append(all, families[name])
-	}
-	return all
-}
-
-// staticConfig configures a host's boot interface.
+// staticConfig configures a host's boot interface. It has at least one address and, as the CRD requires, one nameserver.
 type staticConfig struct {
 	Addresses   []staticAddress
 	Nameservers []netip.Addr

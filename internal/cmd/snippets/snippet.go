@@ -3,21 +3,18 @@ package snippets
 import (
 	"cmp"
 	"crypto/x509"
-	"embed"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
-	"text/template"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Kind is an installation method and the name of its template.
+// Kind is an installation method.
 type Kind string
 
 // Kinds returns all installation methods.
@@ -38,10 +35,7 @@ type Options struct {
 	Warn func(string)
 }
 
-//go:embed templates
-var templates embed.FS
-
-// snippet is the template data.
+// snippet holds what the documents and the warnings are built from.
 type snippet struct {
 	*ControlPlane
 	Options
@@ -72,7 +66,7 @@ func (p *ControlPlane) WriteSnippet(out io.Writer, o Options) (err error) {
 			o.Warn(warning)
 		}
 	}
-	return s.render(out)
+	return writeDocuments(out, s.documents())
 }
 
 func (s *snippet) addHost(m *machine) error {
@@ -121,20 +115,21 @@ func (s *snippet) usedHosts() string {
 	return strings.Join(names, ", ")
 }
 
-func (s *snippet) render(out io.Writer) error {
-	all := template.New("")
-	all.Funcs(template.FuncMap{
-		// Unquoted, some names, passwords and MAC addresses parse as numbers. YAML supports all of Go's escapes.
-		"q": func(value any) string { return fmt.Sprintf("%q", value) },
-		// include renders a template and indents all lines but the first.
-		"include": func(name string, data any, indent int) (string, error) {
-			var text strings.Builder
-			err := all.ExecuteTemplate(&text, name, data)
-			return strings.ReplaceAll(strings.TrimSpace(text.String()), "\n", "\n"+strings.Repeat(" ", indent)), err
-		},
-		"snippet": func() *snippet { return s },
-	})
-	return template.Must(all.ParseFS(templates, "templates/*")).ExecuteTemplate(out, string(s.Options.Kind), s)
+func (s *snippet) documents() []document {
+	switch s.Options.Kind {
+	case "abi":
+		return s.abiDocuments()
+	case "ipi":
+		return s.ipiDocuments()
+	case "ztp":
+		return s.ztpDocuments()
+	case "capm3":
+		return s.bareMetalHostDocuments(s.clusterAPIHeader())
+	case "hosted":
+		return s.bareMetalHostDocuments(s.hostedHeader())
+	default:
+		return s.bareMetalHostDocuments(nil)
+	}
 }
 
 // For reports whether one of the kinds is being rendered.
@@ -165,13 +160,4 @@ func (s *snippet) EtcdDevice() (device string) {
 		device = path
 	}
 	return device
-}
-
-// CABundle returns the CAs as PEM.
-func (s *snippet) CABundle() string {
-	var bundle strings.Builder
-	for _, ca := range s.CAs {
-		bundle.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ca.Raw}))
-	}
-	return bundle.String()
 }

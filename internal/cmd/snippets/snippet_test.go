@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	yamlv3 "go.yaml.in/yaml/v3"
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/yaml"
@@ -67,12 +68,25 @@ func TestSnippetsOfADualStackClusterWithAnEtcdDiskAndAWorker(t *testing.T) {
 	}
 }
 
-func TestPasswordsSurviveYAMLQuoting(t *testing.T) {
-	for _, password := range []string{"12345678", "a\"b\\c'\nkind: Pod", "grün\u2028\x7f.."} {
-		d := newFixture(t)
-		d.Secrets[0].Data["password"] = []byte(password)
-		var first corev1.Secret
-		require.NoError(t, yaml.UnmarshalStrict([]byte(d.snippet(t, Options{Kind: "baremetalhost"})), &first))
-		require.Equal(t, password, first.StringData["password"])
+// sigs.k8s.io/yaml reads YAML 1.1, and yamlv3 reads 1.2. Neither has numbers in base 60, so the quotes are checked too.
+func TestTextFromUsersStaysText(t *testing.T) {
+	for _, text := range []string{
+		"yes", "on", "0123", "1e3", "null", "12345678", "52:54:00:12:34:56", "a: b #c", "!comment", "a\"b\\c'\nkind: Pod", "a\rb\u0085c", "grün\u2028\x7f..",
+	} {
+		d := workersOnly(t)
+		d.addWorker().secret.Data["password"] = []byte(text)
+		documents := strings.Split(d.snippet(t, Options{Kind: "hosted", InfraEnv: text}), "\n---\n")
+		require.Regexp(t, `^# [^\pC\p{Zl}]+$`, documents[0], "the InfraEnv stays in its comment")
+		require.Contains(t, documents[1], `password: "`)
+		var v11, v12 map[string]any
+		require.NoError(t, yaml.UnmarshalStrict([]byte(documents[1]), &v11))
+		require.NoError(t, yamlv3.Unmarshal([]byte(documents[1]), &v12))
+		require.Equal(t, map[string]any{"username": "admin", "password": text}, v11["stringData"])
+		require.Equal(t, v11, v12)
+		require.NoError(t, yaml.UnmarshalStrict([]byte(documents[1]), &corev1.Secret{}))
+
+		d = dualStack(t)
+		d.VMs[0].Spec.Template.Spec.Domain.Devices.Disks[1].Serial = text
+		require.Regexp(t, `^(# [^\pC\p{Zl}]+\n)+---\n`, d.snippet(t, Options{Kind: "capm3"}), "the etcd disk stays in its comment")
 	}
 }

@@ -1,0 +1,45 @@
+package snippets
+
+import (
+	"encoding/pem"
+	"strings"
+)
+
+type credentials struct {
+	Username quoted `yaml:"username"`
+	Password quoted `yaml:"password"`
+}
+
+func (h *host) credentials() credentials {
+	return credentials{Username: quoted(h.Username), Password: quoted(h.Password)}
+}
+
+func (h *host) credentialsName() string { return h.Name + "-bmc-secret" }
+
+// bmcSecrets returns copies of the hosts' Secrets, because Metal3 deletes each with its BareMetalHost.
+func (s *snippet) bmcSecrets() (documents []document) {
+	for _, h := range s.Hosts {
+		documents = append(documents, document{body: newSecret(s.metadata(h.credentialsName()), h.credentials())})
+	}
+	return documents
+}
+
+// caBundle returns the CAs as PEM.
+func (s *snippet) caBundle() string {
+	var bundle strings.Builder
+	for _, ca := range s.CAs {
+		bundle.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: ca.Raw}))
+	}
+	return bundle.String()
+}
+
+// caHeader is for the formats that have no field for the CA.
+func (s *snippet) caHeader() []string {
+	if len(s.CAs) == 0 {
+		return nil
+	}
+	return []string{
+		"Add the BMC's CA to Ironic: in OpenShift to the ConfigMap openshift-machine-api/bmc-verify-ca, and with the",
+		"Ironic Standalone Operator to the Secret in spec.tls.bmcCAName of the Ironic object.",
+	}
+}

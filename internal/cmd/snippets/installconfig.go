@@ -1,0 +1,132 @@
+package snippets
+
+import "fmt"
+
+const installConfigHeader = "install-config.yaml; add pullSecret and sshKey."
+
+func (s *snippet) ipiDocuments() []document {
+	if !s.NewCluster() {
+		header := fmt.Sprintf("Add these to platform.baremetal in install-config.yaml, and raise the replicas of compute by %d.", len(s.Hosts))
+		return []document{{header: []string{header}, body: s.platformHosts()}}
+	}
+	header := []string{
+		installConfigHeader,
+		"The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.",
+	}
+	return append([]document{{header: header, body: s.installConfig()}}, s.etcdDocuments()...)
+}
+
+type installConfig struct {
+	APIVersion     string       `yaml:"apiVersion"`
+	Metadata       metadata     `yaml:"metadata"`
+	Domain         domainFields `yaml:",inline"`
+	Networking     *networking  `yaml:"networking,omitempty"`
+	NetworkingNote comment
+	ControlPlane   machinePool   `yaml:"controlPlane"`
+	Compute        []machinePool `yaml:"compute"`
+	Platform       platform      `yaml:"platform"`
+}
+
+type machinePool struct {
+	Name         role `yaml:"name"`
+	Replicas     int  `yaml:"replicas"`
+	ReplicasNote lineComment
+	Architecture quoted `yaml:"architecture"`
+}
+
+type platform struct {
+	BareMetal *bareMetalPlatform `yaml:"baremetal,omitempty"`
+	None      *struct{}          `yaml:"none,omitempty"`
+}
+
+func (s *snippet) installConfig() installConfig {
+	config := installConfig{
+		APIVersion:   "v1",
+		Metadata:     metadata{Name: quoted(s.ClusterName)},
+		Domain:       s.domainFields(),
+		Networking:   s.networking(),
+		ControlPlane: machinePool{Name: master, Replicas: int(s.Spec.Replicas), Architecture: quoted(s.Hosts[0].Architecture)},
+		Compute: []machinePool{{
+			Name:         worker,
+			Replicas:     len(s.Workers),
+			ReplicasNote: "raise it for each worker that you add to the hosts",
+			Architecture: quoted(s.WorkerArchitecture()),
+		}},
+	}
+	if config.Networking == nil {
+		config.NetworkingNote = "Add networking, or set spec.cluster.machineNetworks."
+	}
+	if s.HasBMC() {
+		config.Platform.BareMetal = s.bareMetalPlatform()
+	} else {
+		config.Platform.None = &struct{}{}
+	}
+	return config
+}
+
+type bareMetalPlatform struct {
+	ProvisioningNetwork string       `yaml:"provisioningNetwork"`
+	VIPs                vipFields    `yaml:",inline"`
+	LoadBalancer        loadBalancer `yaml:"loadBalancer,omitempty"`
+	BootstrapNote       comment
+	Hosts               platformHosts `yaml:",inline"`
+}
+
+type loadBalancer struct {
+	Type string `yaml:"type"`
+}
+
+// bootstrapNote is a comment because the spec has no address for the bootstrap VM, which may still use DHCP.
+const bootstrapNote = `Without a DHCP server, uncomment these and give the bootstrap VM a free address in the members' subnet.
+bootstrapExternalStaticIP: ""
+bootstrapExternalStaticGateway: %q
+bootstrapExternalStaticDNS: %q`
+
+func (s *snippet) bareMetalPlatform() *bareMetalPlatform {
+	p := &bareMetalPlatform{ProvisioningNetwork: "Disabled", VIPs: s.vipFields(), Hosts: s.platformHosts()}
+	if s.UserManaged() {
+		p.LoadBalancer.Type = "UserManaged"
+	}
+	if static := s.Hosts[0].Static; static != nil && s.For("ipi") {
+		p.BootstrapNote = comment(fmt.Sprintf(bootstrapNote, static.Addresses[0].Gateway, static.Nameservers[0]))
+	}
+	return p
+}
+
+// platformHosts is the part of platform.baremetal that is also printed alone, for workers.
+type platformHosts struct {
+	BMCVerifyCA string `yaml:"bmcVerifyCA,omitempty"`
+	CANote      lineComment
+	Hosts       []platformHost `yaml:"hosts"`
+}
+
+type platformHost struct {
+	Name          quoted      `yaml:"name"`
+	Role          role        `yaml:"role"`
+	Boot          bootFields  `yaml:",inline"`
+	BMC           platformBMC `yaml:"bmc"`
+	NetworkConfig *nmState    `yaml:"networkConfig,omitempty"`
+}
+
+type platformBMC struct {
+	Address     quoted      `yaml:"address"`
+	Credentials credentials `yaml:",inline"`
+	Insecure    bool        `yaml:"disableCertificateVerification"`
+}
+
+func (s *snippet) platformHosts() (p platformHosts) {
+	if len(s.CAs) > 0 && s.For("ipi") {
+		p.BMCVerifyCA = s.caBundle()
+		p.CANote = "OpenShift 4.21 or later"
+	}
+	for _, h := range s.Hosts {
+		p.Hosts = append(p.Hosts, platformHost{
+			Name:          quoted(h.Name),
+			Role:          h.Role,
+			Boot:          h.bootFields(),
+			BMC:           platformBMC{Address: quoted(h.BMCAddress), Credentials: h.credentials(), Insecure: s.Insecure},
+			NetworkConfig: s.nmState(h),
+		})
+	}
+	return p
+}
