@@ -58,10 +58,12 @@ func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) e
 	}
 	root := newRoot(s, f)
 	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
+	root.SetOut(versionWriter{out: s.Out, build: root.Version})
 	// Cobra's usage errors are untyped, so treat any error before the command starts as one.
 	started := false
 	root.PersistentPreRun = func(command *cobra.Command, _ []string) {
 		started = true
+		root.SetOut(s.Out) // commands check whether it is a terminal
 		cmdutil.StartTrace(command)
 	}
 	command, err := root.ExecuteContextC(ctx)
@@ -85,7 +87,6 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root.SilenceErrors = true
 	root.SilenceUsage = true
 	root.SuggestionsMinimumDistance = 2
-	root.SetVersionTemplate(cmdutil.Program + " {{.Version}}\n")
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)

@@ -39,6 +39,23 @@ func (b Build) String() string {
 	return fmt.Sprintf("%s (revision %s, %s %s/%s)", b.Version, b.Revision, b.Go, runtime.GOOS, runtime.GOARCH)
 }
 
+// versionWriter makes cobra's response to --version the same as the output of the command version, and passes on all
+// other text. SetVersionTemplate would link text/template, which keeps the linker from dropping unused methods.
+type versionWriter struct {
+	out   io.Writer
+	build string
+}
+
+func (w versionWriter) Write(p []byte) (int, error) {
+	if string(p) != fmt.Sprintln(cmdutil.Program, "version", w.build) {
+		return w.out.Write(p)
+	}
+	if _, err := fmt.Fprintln(w.out, cmdutil.Program, w.build); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
 // versionOutput is what scripts read, so fields may only be added.
 type versionOutput struct {
 	Version  string `json:"version"`

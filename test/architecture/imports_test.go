@@ -177,6 +177,17 @@ func TestPurePackagesImportNothingForIO(t *testing.T) {
 	}
 }
 
+// Templates call methods by name, so once the program can execute one, the linker keeps every exported method of every
+// reachable type. Only direct imports count, because libraries such as cobra import them for code that is dropped.
+func TestTheProgramImportsNoTemplatePackage(t *testing.T) {
+	const program = "cmd/kubevirt-redfish"
+	for _, path := range append([]string{program}, lookUp(t, program).Deps...) {
+		for _, forbidden := range []string{"text/template", "html/template"} {
+			require.NotContains(t, packages(t)[path].Imports, forbidden, "%s: templates keep unused methods in the binary, which adds 20 MB", path)
+		}
+	}
+}
+
 // backendNames returns the names of those paths that are under kubevirt/internal.
 func backendNames(paths []string) (names []string) {
 	for _, path := range paths {

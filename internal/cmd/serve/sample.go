@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"os"
 	"strings"
-	"text/template"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -23,7 +23,29 @@ type sampleVM struct {
 	Running, Blank                     bool
 }
 
-func (vm sampleVM) Serial() string { return strings.ToUpper(vm.Namespace + "-" + vm.Name) }
+// manifest fills in sampleTemplate. A variable without a value leaves its line blank.
+func (vm sampleVM) manifest() string {
+	values := map[string]string{
+		"name":        vm.Name,
+		"namespace":   vm.Namespace,
+		"labels":      vm.Labels,
+		"mac":         vm.MAC,
+		"serial":      strings.ToUpper(vm.Namespace + "-" + vm.Name),
+		"runStrategy": "Halted",
+		"source":      `{http: {url: "http://images.example.com/base.qcow2"}}`,
+	}
+	if vm.Running {
+		values["runStrategy"] = "Always"
+		values["annotations"] = "annotations: {guest.kubevirt-redfish.io/shutdown-delay: 5s}" // long enough to observe the shutdown
+	}
+	if vm.Blank {
+		values["source"] = "{blank: {}}"
+	}
+	if vm.Node != "" {
+		values["nodeSelector"] = "nodeSelector: {kubernetes.io/hostname: " + vm.Node + "}"
+	}
+	return os.Expand(sampleTemplate, func(name string) string { return values[name] })
+}
 
 const (
 	nodeLabels   = "app.kubernetes.io/part-of: cp1, cluster.example.com/role: control-plane"
@@ -43,8 +65,8 @@ var sampleVMs = []sampleVM{
 
 func newSampleFleet() (sim.Fleet, error) {
 	var fleet bytes.Buffer
-	if err := template.Must(template.New("").Parse(sampleTemplate)).Execute(&fleet, sampleVMs); err != nil {
-		return sim.Fleet{}, err
+	for _, vm := range sampleVMs {
+		fleet.WriteString(vm.manifest())
 	}
 	return sim.ParseFleet(&fleet)
 }
