@@ -3,15 +3,17 @@ package architecture
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"maps"
-	"os/exec"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 const (
@@ -205,7 +207,7 @@ type goPackage struct {
 }
 
 var listPackages = sync.OnceValues(func() (map[string]goPackage, error) {
-	out, err := exec.Command("go", "list", "-json=ImportPath,GoFiles,Imports,Deps", module+"...").Output()
+	out, err := harness.Host().Command(context.Background(), "go", "list", "-json=ImportPath,GoFiles,Imports,Deps", module+"...").Output()
 	all, decoder := map[string]goPackage{}, json.NewDecoder(bytes.NewReader(bytes.ReplaceAll(out, []byte(module), nil)))
 	for err == nil && decoder.More() {
 		var p goPackage
