@@ -2,7 +2,6 @@ package harness
 
 import (
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"sync"
@@ -33,6 +32,7 @@ var LabPrograms = sync.OnceValues(func() (string, error) { return LabCommand("bu
 
 // ConnectLab uses a lab that is running already.
 func ConnectLab(kubeconfig string) (*Lab, error) {
+	disableTestCache()
 	config, err := ReadKubeconfig(kubeconfig)
 	if err != nil {
 		return nil, err
@@ -40,61 +40,6 @@ func ConnectLab(kubeconfig string) (*Lab, error) {
 	path, pathErr := filepath.Abs(kubeconfig)
 	client, err := rest.HTTPClientFor(config)
 	return &Lab{Kubeconfig: path, Config: config, api: Client{URL: config.Host, HTTP: client}}, errors.Join(pathErr, err)
-}
-
-// startedLabs has the state directory of each lab that [Main] must stop.
-var startedLabs struct {
-	sync.Mutex
-	states []string
-}
-
-// StartLab starts a temporary lab with flags of `lab up`. [Main] stops it, even after an error.
-func StartLab(flags ...string) (*Lab, error) {
-	state, err := os.MkdirTemp("", "kubevirt-redfish-lab-")
-	if err != nil {
-		return nil, fmt.Errorf("failed to create the lab's directory: %w", err)
-	}
-	startedLabs.Lock()
-	startedLabs.states = append(startedLabs.states, state)
-	startedLabs.Unlock()
-	kubeconfig, err := LabCommand(append([]string{"up", "--state", state}, flags...)...)
-	if err != nil {
-		return nil, err
-	}
-	lab, err := ConnectLab(kubeconfig)
-	if err != nil {
-		return nil, err
-	}
-	lab.Temporary = true
-	return lab, nil
-}
-
-// Main calls run, which is usually [testing.M.Run], and returns the exit code. Then it stops the labs that were started. It
-// keeps their logs unless the tests have passed.
-func Main(run func() int) int {
-	code := run()
-	errs := make([]error, len(startedLabs.states))
-	var stopping sync.WaitGroup
-	for i, state := range startedLabs.states {
-		stopping.Go(func() { errs[i] = stopLab(state, code == 0) })
-	}
-	stopping.Wait()
-	if err := errors.Join(append(errs, os.RemoveAll(binaryDir))...); err != nil {
-		fmt.Fprintln(os.Stderr, "failed to clean up:", err)
-		return 1
-	}
-	return code
-}
-
-func stopLab(state string, passed bool) error {
-	if _, err := LabCommand("down", "--state", state, "--clean"); err != nil {
-		return err
-	}
-	if passed {
-		return os.RemoveAll(state)
-	}
-	fmt.Fprintln(os.Stderr, "the lab's logs are in", state)
-	return nil
 }
 
 // State returns the lab's state directory.
