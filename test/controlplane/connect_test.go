@@ -40,7 +40,7 @@ func newSelfHostedEnv(t *testing.T) *env {
 
 func (e *env) connect(status int, name string, args ...string) string {
 	e.Helper()
-	return e.run(status, append([]string{"connect", name, "-n", e.namespace, "--target-kubeconfig", e.lab.Kubeconfig}, args...)...)
+	return e.run(status, append([]string{"connect", name, "-n", e.namespace, "--target-kubeconfig", e.kubeconfig}, args...)...)
 }
 
 func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
@@ -98,7 +98,7 @@ func TestConnectAnnotatesUnmanagedVMs(t *testing.T) {
 		  spec: {runStrategy: Halted, template: {spec: {domain: {devices: {}, memory: {guest: 1Gi}}}}}}`, name)
 	}
 	// The administrator's credentials come from a plugin, and the controller's CA from the target cluster.
-	file, err := clientcmd.LoadFromFile(e.lab.Kubeconfig)
+	file, err := clientcmd.LoadFromFile(e.kubeconfig)
 	require.NoError(t, err)
 	require.NoError(t, clientcmdapi.FlattenConfig(file))
 	current := file.Contexts[file.CurrentContext]

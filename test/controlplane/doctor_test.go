@@ -27,7 +27,7 @@ func (e *env) doctor() preflight.Report {
 // allOfDoctor runs the command with only the permissions of its shipped roles. It returns the results that did not pass.
 func (e *env) allOfDoctor() preflight.Report {
 	e.Helper()
-	p := harness.Product(e).Start(e, nil, "doctor", "--kubeconfig", e.lab.Kubeconfig, "--as", "doctor", "--strict", "-o", "json")
+	p := harness.Product(e).Start(e, nil, "doctor", "--kubeconfig", e.kubeconfig, "--as", "doctor", "--strict", "-o", "json")
 	status := p.Exit(e.TB)
 	var output struct{ Results preflight.Report }
 	require.NoError(e, json.Unmarshal([]byte(p.Out.String()), &output), p.Log.String())
@@ -60,7 +60,7 @@ kubectl create clusterrolebinding doctor --clusterrole kubevirt-redfish-doctor -
 kubectl create rolebinding doctor -n kubevirt-redfish --role kubevirt-redfish-doctor --user doctor
 kubectl create secret generic kubevirt-redfish-secret -n kubevirt-redfish --from-file=config.yaml=` + config)
 	e.create("{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: a}, spec: {runStrategy: Halted, template: {spec: {domain: {devices: {}, memory: {guest: 1Gi}}}}}}")
-	harness.Product(e).Serve(e, nil, "--config", config, "--namespace", markers.Product, "--kubeconfig", e.lab.Kubeconfig)
+	harness.Product(e).Serve(e, nil, "--config", config, "--namespace", markers.Product, "--kubeconfig", e.kubeconfig)
 }
 
 func TestDoctorFindsFaultsAndItsCommandsFixThem(t *testing.T) {

@@ -31,15 +31,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// labsPerCore is above 1 because the tests mostly wait. maxLabs limits the memory, of which a lab with its test takes about 2 GB.
-const (
-	labsPerCore = 2
-	maxLabs     = 4
-)
+// maxLabs limits the memory, of which a lab with its test takes up to 4 GB.
+const maxLabs = 4
 
 func TestMain(m *testing.M) {
 	ctrllog.SetLogger(logr.Discard())
-	_ = flag.Set("test.parallel", strconv.Itoa(min(labsPerCore*runtime.GOMAXPROCS(0), maxLabs))) // the command line takes precedence
+	labs := min(runtime.GOMAXPROCS(0)+1, maxLabs)     // each keeps about one core busy
+	_ = flag.Set("test.parallel", strconv.Itoa(labs)) // the command line takes precedence
 	os.Exit(harness.Main(m.Run))
 }
 
@@ -53,9 +51,10 @@ var hosts = []string{"node-1", "node-2", "node-3"}
 // env is one test's environment: a lab with the installed manifests, a namespace and a running controller.
 type env struct {
 	testing.TB
-	namespace string
-	lab       *harness.Lab
-	client    client.WithWatch
+	namespace  string
+	lab        *harness.Lab
+	kubeconfig string // of kubectl and the commands; by default the administrator's
+	client     client.WithWatch
 	// proxy sits between the controller and the API server. guard is the webhook's address.
 	proxy      *apiProxy
 	guard      string
@@ -68,6 +67,7 @@ var installed sync.Map
 func newEnv(t testing.TB) *env {
 	t.Helper()
 	e := &env{TB: t, lab: harness.ExclusiveLab(t)}
+	e.kubeconfig = e.lab.Kubeconfig
 	if _, ok := installed.Load(e.lab); !ok {
 		e.lab.Install(t, baseManifests)
 		e.lab.Kubectl(t, "apply", "-f", "testdata/neighbours.yaml", "-f", "../../manifests/rbac/maintainer.yaml")
@@ -213,7 +213,7 @@ type kubectl struct {
 
 func (e *env) kubectl(args ...string) *kubectl {
 	e.Helper()
-	return &kubectl{e.TB, e.lab.Shell(e).Start(e, harness.Kubectl(e), append([]string{"--namespace=" + e.namespace}, args...)...)}
+	return &kubectl{e.TB, e.lab.Shell(e).Start(e, harness.Kubectl(e), append([]string{"--kubeconfig", e.kubeconfig, "--namespace=" + e.namespace}, args...)...)}
 }
 
 // fails waits for the exit. A drain may have to wait for others.
@@ -228,10 +228,10 @@ func (k *kubectl) succeeds() string {
 	return k.Text()
 }
 
-// start starts a kubevirt-redfish command as administrator.
+// start starts a kubevirt-redfish command.
 func (e *env) start(args ...string) *harness.Process {
 	e.Helper()
-	return harness.Product(e).Start(e, []string{"KUBECONFIG=" + e.lab.Kubeconfig}, args...)
+	return harness.Product(e).Start(e, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
 }
 
 // run runs such a command, requires its exit status and returns stdout and stderr.

@@ -98,7 +98,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	}
 
 	// The controller sees the installer of cp-1 start, and nothing else.
-	boot(0, "cp-1", harness.ServeImage(e, "installer after=0s then=stay"))
+	boot(0, "cp-1", harness.ServeUnsharedImage(e, "installer after=0s then=stay"))
 	p.waitPhase(1, v1alpha1.MemberInstalling)
 	b.waitSystem("cp-1", `"MayHoldData":false`)
 	e.controller.Kill()
@@ -107,7 +107,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	boot(0, "cp-0", e.iso())
 
 	// The installer of cp-2 is stopped, so its next guest falls through the blank disk to the ISO.
-	boot(0, "cp-2", harness.ServeImage(e, "live"))
+	boot(0, "cp-2", harness.ServeUnsharedImage(e, "live"))
 	waitBoot("cp-2", markers.CdDisk)
 	b.reset("cp-2", "ForceOff")
 	e.eventually("the server has seen cp-2 off", func() bool {
@@ -152,7 +152,7 @@ func TestMemberInAnEjectedLiveISOStaysInstalling(t *testing.T) {
 		b.waitStatus(b.login(m.BMCSecretName), m.Name, http.StatusOK)
 		b.waitSystem(m.Name, `"MayHoldData":false`)
 	}
-	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeImage(e, "live"))
+	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeUnsharedImage(e, "live"))
 	b.waitSystem("cp-0", `"State":"Started"`)
 	e.eventually("the live system is ready", func() bool { return !upSince(e.vmi("cp-0")).IsZero() })
 	e.run(0, "eject", "cp", "-n", e.namespace, "--insecure", "--force")

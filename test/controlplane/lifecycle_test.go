@@ -36,7 +36,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 
 	for i := range 3 {
 		m := p.waitPhase(i, v1alpha1.MemberOff)
-		require.Equal(t, "redfish-virtualmedia+https://kubevirt-redfish.kubevirt-redfish.svc:8443/redfish/v1"+b.system(m.Name), m.BMCAddress)
+		require.Equal(t, "redfish-virtualmedia+https://kubevirt-redfish.kubevirt-redfish.svc:8443/redfish/v1/Systems/"+e.namespace+"."+m.Name, m.BMCAddress)
 		require.Equal(t, m.Name+"-bmc", m.BMCSecretName)
 		b.mustRequest(m.Name, insertAction, `{"Image": "`+iso+`"}`)
 		b.mustRequest(m.Name, "PATCH", cdOnce)

@@ -79,7 +79,7 @@ func TestLimitedControllerManagesItsNamespacesAndStillGuardsTheOthers(t *testing
 	listed := e.limitControllerRole()
 	outside.patchSpec("cpu: 1")
 	before := outside.object()
-	r := e.launchReplica(e.guard, "--leader-elect=false", "--namespaces", listed.namespace+",absent")
+	r := e.launchReplica(harness.Product(t), e.guard, "--leader-elect=false", "--namespaces", listed.namespace+",absent")
 	e.waitReadiness(r, http.StatusOK, "")
 
 	t.Log("a listed namespace is managed")

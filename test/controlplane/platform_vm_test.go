@@ -29,7 +29,7 @@ const waitingInstaller = "installer after=0s then=stay"
 
 // vmFlows each install twice: on a blank disk, and then on the used one.
 var vmFlows = map[string]func(plainVM){
-	"url":  func(v plainVM) { v.installTwice(harness.ServeImage(v, waitingInstaller)) },
+	"url":  func(v plainVM) { v.installTwice(harness.ServeUnsharedImage(v, waitingInstaller)) },
 	"file": func(v plainVM) { v.installTwice(iso.File(v.TB, "os.iso", "GUEST-CONTENT "+waitingInstaller)) },
 	"ironic": func(v plainVM) {
 		v.deployAsIronic()
@@ -96,7 +96,7 @@ func (v plainVM) installTwice(image string) {
 
 // deployAsIronic follows Ironic's direct deploy interface, whose image server has a self-signed certificate.
 func (v plainVM) deployAsIronic() {
-	images := harness.NewServer(v, harness.Image(iso.Image("GUEST-CONTENT "+waitingInstaller)))
+	images := harness.NewServer(v, harness.Image(iso.Image("GUEST-CONTENT "+waitingInstaller)).Unshared())
 	images.StartTLS()
 	const media, override = "POST /VirtualMedia/Cd/Actions/VirtualMedia.", `{"Boot": {"BootSourceOverrideTarget": %q, "BootSourceOverrideEnabled": %q}}`
 	v.send(resetAction, `{"ResetType": "ForceOff"}`)

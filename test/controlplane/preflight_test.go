@@ -41,7 +41,7 @@ func TestPreflightChecksAManifestBeforeAndAfterItIsApplied(t *testing.T) {
 func TestPreflightMeasuresBothClassesUnderLoadAndLeavesNothing(t *testing.T) {
 	e := newEnv(t)
 	e.patch(get[corev1.Namespace](e, e.namespace), "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}")
-	command := harness.Product(t).Start(t, nil, "preflight", "--kubeconfig", e.lab.Kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish", "--latency-clusters=2",
+	command := harness.Product(t).Start(t, nil, "preflight", "--kubeconfig", e.kubeconfig, "-n", e.namespace, "--latency-image", "kubevirt-redfish", "--latency-clusters=2",
 		"-f", harness.File(e, e.manifest("prod", "dataDisks: [{name: etcd, storageClassName: lab-local}]")))
 
 	// The test acts as the kubelet. It runs one container's command for real and accepts any result.

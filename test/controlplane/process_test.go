@@ -188,4 +188,4 @@ func (b bmc) reset(member, resetType string) {
 }
 
 // iso returns the URL of an installer that writes the disk and reboots.
-func (e *env) iso() string { return harness.ServeImage(e, "installer after=8s then=reboot") }
+func (e *env) iso() string { return harness.ServeUnsharedImage(e, "installer after=8s then=reboot") }

@@ -17,7 +17,7 @@ func TestMaintenanceCanBeScriptedAndATenantCanWatchIt(t *testing.T) {
 	e.kubectl("create", "rolebinding", "tenant", "--clusterrole=view", "--user=tenant").succeeds()
 	require.Contains(t, e.run(1, "status", "--as", "tenant"), "name yours with --namespace")
 	require.Regexp(t, `/cp +Healthy +3/3 +cp +unknown +unknown`, e.run(0, "status", "--as", "tenant", "-n", e.namespace))
-	watch := harness.Product(t).Start(t, nil, "status", "vcp/cp", "--kubeconfig", e.lab.Kubeconfig, "--as", "tenant", "-n", e.namespace, "--watch")
+	watch := harness.Product(t).Start(t, nil, "status", "vcp/cp", "--kubeconfig", e.kubeconfig, "--as", "tenant", "-n", e.namespace, "--watch")
 
 	host := p.host(0)
 	require.Regexp(t, host+` +`+e.namespace+`/cp-0 +-\n`, maintainer.run(0, "maintain", "node/"+host, "--dry-run"))

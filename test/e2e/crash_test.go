@@ -100,12 +100,12 @@ func (p *CrashingProduct) mediaAction(action string, body any) {
 
 // reinstall sends an installer's requests back to back. The VM must boot the image once, then the disk.
 func reinstall(p *CrashingProduct, cluster *sim.Server) {
-	reinstallFrom(p, cluster, harness.Serve(p.t, plainDownload(liveImage)), map[string]any{})
+	reinstallFrom(p, cluster, harness.Serve(p.t, liveImage.Unshared()), map[string]any{})
 }
 
 // reinstallUnverified uses the built-in importer, because CDI before 1.66 cannot skip TLS verification.
 func reinstallUnverified(p *CrashingProduct, cluster *sim.Server) {
-	reinstallFrom(p, cluster, serveSelfSigned(p.t, plainDownload(liveImage)), map[string]any{"VerifyCertificate": false})
+	reinstallFrom(p, cluster, serveSelfSigned(p.t, liveImage.Unshared()), map[string]any{"VerifyCertificate": false})
 }
 
 func reinstallFrom(p *CrashingProduct, cluster *sim.Server, image *httptest.Server, medium map[string]any) {
@@ -138,7 +138,7 @@ func reinstallFrom(p *CrashingProduct, cluster *sim.Server, image *httptest.Serv
 
 // adoptLegacyInstall has the server finish an installation that the legacy implementation began, then ejects.
 func adoptLegacyInstall(p *CrashingProduct, cluster *sim.Server) {
-	image := harness.Serve(p.t, plainDownload(liveImage))
+	image := harness.Serve(p.t, liveImage.Unshared())
 	virt, kube := simcluster.Virt(p.t, cluster), kubernetes.NewForConfigOrDie(cluster.RESTConfig())
 	p.reset("ForceOff")
 	p.waitPower("Off")
@@ -181,7 +181,7 @@ func (p *CrashingProduct) setOverride(target, enabled string) {
 // publishImage serves an image with the given guest content and returns the InsertMedia body.
 func publishImage(t testing.TB, content string) map[string]any {
 	t.Helper()
-	image := harness.Serve(t, plainDownload(guestImage(content)))
+	image := harness.Serve(t, guestImage(content).Unshared())
 	return map[string]any{"Image": image.URL + "/a.iso"}
 }
 

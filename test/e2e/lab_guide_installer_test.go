@@ -139,7 +139,7 @@ func (r *reader) installConfigHosts(t *testing.T) (hosts []bmcAccess, ca string)
 }
 
 // installerImage writes the disk and then waits.
-var installerImage = plainDownload(harness.GuestImage("installer after=1s then=stay"))
+var installerImage = harness.GuestImage("installer after=1s then=stay").Unshared()
 
 // createAgentImage also registers the hosts as the new cluster's Ironic will, which gets only the manifests.
 func (r *reader) createAgentImage(t *testing.T) {

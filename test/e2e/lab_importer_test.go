@@ -50,7 +50,7 @@ func newImporterLab(t *testing.T) *importerLab {
 	binding := strings.Replace(s.withNamespace(simcluster.Manifest("importer")), "metadata:\n", "metadata:\n  namespace: "+s.Name+"\n", 1)
 	require.NoError(t, s.apply(t.Context(), sharedNames.Replace(binding)))
 	s.waitPermissions(t, authorizationv1.ResourceAttributes{Namespace: s.Name, Verb: "watch", Resource: "pods"})
-	source := serveSelfSigned(t, plainDownload(make([]byte, 1024)))
+	source := serveSelfSigned(t, make(harness.Image, 1024).Unshared())
 	account := rest.CopyConfig(s.Account)
 	account.Wrap(func(next http.RoundTripper) http.RoundTripper { return oldCDI{next} })
 	return &importerLab{Space: s, image: source.URL + "/a.iso", product: Start(t, Config{

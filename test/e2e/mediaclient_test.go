@@ -27,11 +27,6 @@ var liveImage = guestImage("live")
 
 func guestImage(content string) harness.Image { return harness.GuestImage(content).Padded(64 << 10) }
 
-// plainDownload serves an image without ranges or a modification time.
-func plainDownload(image harness.Image) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(image) })
-}
-
 // serveSelfSigned is [harness.Serve] with a certificate that nothing trusts.
 func serveSelfSigned(t testing.TB, handler http.Handler) *httptest.Server {
 	server := harness.NewServer(t, handler)

@@ -154,7 +154,7 @@ func TestRandomMediaAndOverridesLeaveNothing(t *testing.T) {
 			if rng.IntN(2) == 0 {
 				serve = serveSelfSigned // forces the built-in importer
 			}
-			image := serve(t, plainDownload(liveImage))
+			image := serve(t, liveImage.Unshared())
 			a := &mediaScenario{random: rng, cluster: cluster, virt: simcluster.Virt(t, cluster), image: image.URL}
 			a.CrashingProduct = StartCrashing(t, Config{
 				Cluster: cluster.RESTConfig(), Chassis: []auth.Chassis{{Name: "cp1", Namespace: "cp1"}},

@@ -25,9 +25,20 @@ func (i Image) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, "a.iso", time.Unix(1_700_000_000, 0), bytes.NewReader(i))
 }
 
+// Unshared serves the image without ranges or a modification time. The product cannot identify it then, so each VM gets an
+// import of its own.
+func (i Image) Unshared() http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(i) })
+}
+
 // ServeImage serves a [GuestImage] until the test ends, and returns its URL.
 func ServeImage(t testing.TB, content string) string {
 	return Serve(t, GuestImage(content)).URL + "/a.iso"
+}
+
+// ServeUnsharedImage is [ServeImage] with [Image.Unshared].
+func ServeUnsharedImage(t testing.TB, content string) string {
+	return Serve(t, GuestImage(content).Unshared()).URL + "/a.iso"
 }
 
 // IsDownload tells an importer's request from the server's checks of the URL.
