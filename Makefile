@@ -26,7 +26,7 @@ FAST_TEST = TEST_RUN_ID=$$(date +%s).$$$$ GOGC=400 $(GO) test $(filter-out -coun
 # bcrypt's cipher shares no memory between goroutines, and is ten times slower when instrumented.
 RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
-SLOWEST  = ./test/e2e ./kubevirt ./test/history ./test/contract ./test/conformance ./test/compat
+SLOWEST  = ./test/e2e ./kubevirt ./test/history ./test/process ./test/contract ./test/conformance ./test/compat
 ALL      = $(SLOWEST) ./...
 # The packages left out have no test that runs with -short and without a lab, and each takes seconds to link.
 FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|neighbours|real|soak)$$')
@@ -112,7 +112,7 @@ race-compile: ## fill the build cache for race-product
 test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
 	HELM=$(HELM) $(TEST) ./test/chart
 
-# Naming the files avoids linking the programs, which the package's other tests scrape.
+# Naming the files avoids building the program, which the package's other tests scrape.
 .PHONY: test-alerts
 test-alerts: ## test the alerting rules and the dashboard's queries with promtool (downloads it on Debian 12)
 	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
@@ -127,9 +127,11 @@ fuzz: ## run each fuzz target below FUZZDIRS for FUZZTIME
 
 ##@ Tests on the lab
 
+# It prints the path even if the lab fails to start, so that a shell that evaluates it never keeps the user's own cluster.
 .PHONY: lab
 lab: ## start a lab for manual use and print its KUBECONFIG
-	@kubeconfig=$$($(LAB) up --state $(LAB_DIR)) && echo "export KUBECONFIG=$$kubeconfig"
+	@echo "export KUBECONFIG=$$(cd test/lab && realpath -m $(LAB_DIR))/kubeconfig"
+	@$(LAB) up --state $(LAB_DIR) >/dev/null
 
 .PHONY: lab-stop
 lab-stop: ## stop that lab
