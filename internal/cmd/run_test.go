@@ -22,6 +22,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 )
 
+// TestMain hides the user's cluster. client-go reads these variables itself, so a command that wrongly accepts its arguments would
+// run there.
+func TestMain(m *testing.M) {
+	if err := errors.Join(os.Setenv("KUBECONFIG", os.DevNull), os.Unsetenv("KUBERNETES_SERVICE_HOST")); err != nil {
+		panic(err)
+	}
+	m.Run()
+}
+
 type runResult struct {
 	code     int
 	out, err string

@@ -8,7 +8,6 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -96,7 +95,7 @@ func prepareCluster(t testing.TB, disabled gates) *cluster {
 	if labState == "" {
 		t.Skip("needs the real lab: make test-real")
 	}
-	lab, err := harness.ConnectLab(os.Getenv("KUBECONFIG"))
+	lab, err := harness.ConnectLab(labKubeconfig)
 	require.NoError(t, err)
 	c := &cluster{
 		lab: lab, virt: kubevirtclient.NewForConfigOrDie(lab.Config),

@@ -16,11 +16,14 @@ import (
 // insideVariable names the lab's state directory in the second run of the test binary, the one inside the lab's network.
 const insideVariable = "LAB_REAL_INSIDE"
 
-var labState = os.Getenv(insideVariable)
+var (
+	labState      = os.Getenv(insideVariable)
+	labKubeconfig = labState + "/kubeconfig"
+)
 
 // shell runs programs inside the lab. Unlike [harness.Lab.Shell], it keeps the environment of `lab exec`, whose PATH has
 // kubectl and the deployed product, and it builds nothing: the lab's network cannot download modules.
-var shell = harness.Host("KUBECONFIG=" + os.Getenv("KUBECONFIG"))
+var shell = harness.Host("KUBECONFIG=" + labKubeconfig)
 
 func TestMain(m *testing.M) {
 	running := os.Getenv("LAB_REAL_STATE")

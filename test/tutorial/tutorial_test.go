@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 func TestOutputMatchesOnlyWhatThePageShows(t *testing.T) {
@@ -31,7 +33,7 @@ func TestOutputMatchesOnlyWhatThePageShows(t *testing.T) {
 }
 
 func TestStepsShareFilesAndNeedNotEnd(t *testing.T) {
-	shell := Shell{Dir: t.TempDir()}
+	shell := Shell{Dir: t.TempDir(), Env: harness.Isolated(t).Env}
 	page := filepath.Join(shell.Dir, "page.md")
 	const text = "```sh\necho a > file\nsleep 3600 &\n```\n\n```sh\ncat file >&2; sleep 3600\n```\n\n```text\na\n```\n"
 	require.NoError(t, os.WriteFile(page, []byte(text), 0o600))
@@ -43,7 +45,7 @@ func TestStepsShareFilesAndNeedNotEnd(t *testing.T) {
 }
 
 func TestGuideIsPreparedAdaptedAndPartlySkipped(t *testing.T) {
-	shell := Shell{Dir: t.TempDir()}
+	shell := Shell{Dir: t.TempDir(), Env: harness.Isolated(t).Env}
 	page := filepath.Join(shell.Dir, "page.md")
 	const text = "```sh\nreboot-node\n```\n\n```sh\ncp given NAME; exit 3 # exits with 3\n```\n"
 	require.NoError(t, os.WriteFile(page, []byte(text), 0o600))
