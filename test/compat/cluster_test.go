@@ -141,7 +141,7 @@ func objectPath(object *unstructured.Unstructured) string {
 func (c *cluster) startWebServer(t *testing.T) {
 	t.Helper()
 	var image http.Handler
-	image, c.finishDownload = harness.HoldDownloads(harness.GuestImage("live"))
+	image, c.finishDownload = harness.HoldDownloads(harness.GuestImage("live").Unshared())
 	c.eventHeaders = make(chan http.Header, 100)
 	mux := http.NewServeMux()
 	mux.Handle("/", image)

@@ -75,7 +75,7 @@ func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, firs
 	t.Cleanup(cluster.Close)
 	virt, err := kubevirtclient.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
-	image, finishDownload := harness.HoldDownloads(harness.GuestImage("live"))
+	image, finishDownload := harness.HoldDownloads(harness.GuestImage("live").Unshared())
 	h := &handover{
 		T: t, cluster: cluster, second: second,
 		image: harness.Serve(t, image).URL + "/a.iso", finishDownload: finishDownload,
