@@ -22,7 +22,7 @@ TESTFLAGS = -count=1 -vet=off -timeout 60m
 TEST     = GOGC=400 $(GO) test $(TESTFLAGS)
 # This uses Go's test cache. test/internal/harness reads TEST_RUN_ID when it starts a subprocess, so such a package always runs.
 # The tests mostly wait, so more of them run at once than a small machine has cores.
-FAST_TEST = TEST_RUN_ID=$$(date +%s).$$$$ GOGC=400 $(GO) test $(filter-out -count=1,$(TESTFLAGS)) -short -p 4 -parallel 8
+FAST_TEST = TEST_RUN_ID=$$(date +%s).$$$$ GOGC=400 $(GO) test $(filter-out -count=1,$(TESTFLAGS)) -short -p 4 -parallel 12
 # bcrypt's cipher shares no memory between goroutines, and is ten times slower when instrumented.
 RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 # The slowest packages come first, so that the others are linked while they wait.
@@ -91,7 +91,7 @@ verify: verify-api verify-manifests ## check API compatibility, formatting, modu
 ##@ Slower tests without a cluster (docs/develop/testing.md says which a change needs)
 
 .PHONY: test-long
-test-long: ## run all tests that need no lab, at full size
+test-long: ## run the tests of make test at full size
 	$(TEST) $(ALL)
 
 # The life cycle checker has one goroutine.
@@ -129,7 +129,7 @@ fuzz: ## run each fuzz target below FUZZDIRS for FUZZTIME
 
 # It prints the path even if the lab fails to start, so that a shell that evaluates it never keeps the user's own cluster.
 .PHONY: lab
-lab: ## start a lab for manual use and print its KUBECONFIG
+lab: ## start a lab for manual use: eval "$(make -s lab)"
 	@echo "export KUBECONFIG=$$(cd test/lab && realpath -m $(LAB_DIR))/kubeconfig"
 	@$(LAB) up --state $(LAB_DIR) >/dev/null
 
@@ -138,7 +138,7 @@ lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers test-lab-platforms ## run all tests on the lab, a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers test-lab-platforms ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -163,13 +163,15 @@ test-lab-guides: ## run the commands of the guides and the control plane tutoria
 	HELM=$(HELM) LAB=1 LAB_GATES=off test/e2e/isolate.sh env $(TEST) -run ^TestLabGuides ./test/e2e
 	test/e2e/isolate.sh env $(TEST) -run ^TestLabTutorial ./test/tutorial
 
+# The product runs only in subprocesses, so the test program itself needs no race detector.
 .PHONY: test-lab-controllers
 test-lab-controllers: ## test the controllers on several labs at once, under the race detector
-	LAB=1 $(TEST) $(RACE) -timeout 120m -skip ^TestPlatforms ./test/controlplane $(ARGS)
+	$(GO) build $(RACE) -ldflags '-s -w' -o bin/kubevirt-redfish-race ./cmd/kubevirt-redfish
+	LAB=1 E2E_BINARY="$${E2E_BINARY:-$(CURDIR)/bin/kubevirt-redfish-race}" $(TEST) -timeout 120m -skip ^TestPlatforms ./test/controlplane $(ARGS)
 
 .PHONY: test-lab-platforms
-test-lab-platforms: ## run the same flows on the lab with the rules of upstream, OpenShift Virtualization, Harvester and k3s
-	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane
+test-lab-platforms: ## test installations and a control plane's life with the rules of upstream, OpenShift Virtualization, Harvester and k3s
+	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane $(ARGS)
 
 .PHONY: test-neighbours
 test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, on the lab (builds or downloads them; needs micromamba)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -128,6 +129,16 @@ func (e *env) cleanUp() {
 		e.list(&pods, client.MatchingFields{"status.phase": "Running"})
 		return len(vms.Items)+len(vmis.Items)+len(pods.Items) == 0
 	})
+	for _, name := range append([]string{spare}, hosts...) {
+		e.eventually(name+" has recovered", func() bool { return isSchedulable(e.node(name)) })
+	}
+}
+
+func isSchedulable(node *corev1.Node) bool {
+	isReady := slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
+		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
+	})
+	return isReady && !slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key != harness.SpareTaint })
 }
 
 // eventually polls on the test's goroutine, so that condition may call require.
@@ -228,10 +239,13 @@ func (k *kubectl) succeeds() string {
 	return k.Text()
 }
 
+// promptExit keeps the race detector from sleeping for a second after each command.
+const promptExit = "GORACE=atexit_sleep_ms=0"
+
 // start starts a kubevirt-redfish command.
 func (e *env) start(args ...string) *harness.Process {
 	e.Helper()
-	return harness.Product(e).Start(e, []string{"KUBECONFIG=" + e.kubeconfig}, args...)
+	return harness.Product(e).Start(e, []string{"KUBECONFIG=" + e.kubeconfig, promptExit}, args...)
 }
 
 // run runs such a command, requires its exit status and returns stdout and stderr.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -39,12 +40,11 @@ func TestPlatforms(t *testing.T) {
 		t.Run(profile.Name, func(t *testing.T) {
 			s := newSite(t, profile)
 			t.Run("VM", func(t *testing.T) {
+				var flows sync.WaitGroup // with t.Parallel, Go would start another profile, and so another lab
 				for name, flow := range vmFlows {
-					t.Run(name, func(t *testing.T) {
-						t.Parallel()
-						flow(s.forSubtest(t).createVM(name))
-					})
+					flows.Go(func() { t.Run(name, func(t *testing.T) { flow(s.forSubtest(t).createVM(name)) }) })
 				}
+				flows.Wait()
 			})
 			t.Run("control plane", func(t *testing.T) { s.forSubtest(t).operateControlPlane(t) })
 		})

@@ -102,7 +102,7 @@ func (e *env) startReplica(guard string, args ...string) *harness.Process {
 
 func (e *env) launchReplica(program harness.Program, guard string, args ...string) harness.Server {
 	e.Helper()
-	r := program.Listen(e, guard, nil, append([]string{"controller", "--kubeconfig", e.proxy.kubeconfig}, args...)...)
+	r := program.Listen(e, guard, []string{"GOGC=400"}, append([]string{"controller", "--kubeconfig", e.proxy.kubeconfig}, args...)...)
 	e.Cleanup(func() { require.NotContains(e, r.Log.String(), "panic") })
 	return r
 }
