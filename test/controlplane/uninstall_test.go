@@ -99,14 +99,21 @@ func (p plane) waitManaged() {
 	p.waitHealthy()
 }
 
-// The subtests are among the longest, so they do not queue behind the parallel tests.
-func TestMembersSurviveUpgradeUninstallAndReinstall(t *testing.T) {
-	t.Run("8442723", func(t *testing.T) { upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane") })
-	t.Run("380585e", func(t *testing.T) { upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane") })
-	t.Run("52769e8", func(t *testing.T) { upgradeUninstallAndReinstall(t, "52769e8", "Namespace", "VirtualizedControlPlane") })
-	t.Run("cec4f179", func(t *testing.T) {
-		upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane")
-	})
+// These are the longest tests. As subtests they would queue behind all others, and leave labs idle at the end.
+func TestMembersSurviveUpgradeUninstallAndReinstall_8442723(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane")
+}
+
+func TestMembersSurviveUpgradeUninstallAndReinstall_380585e(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane")
+}
+
+func TestMembersSurviveUpgradeUninstallAndReinstall_52769e8(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "52769e8", "Namespace", "VirtualizedControlPlane")
+}
+
+func TestMembersSurviveUpgradeUninstallAndReinstall_cec4f179(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane")
 }
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
