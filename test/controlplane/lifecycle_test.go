@@ -191,6 +191,12 @@ func TestDisksFollowDeletionPolicy(t *testing.T) {
 		p := e.createPlane("cp", "replicas: 1", spec)
 		p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 		require.Equal(t, 1, e.countHashes())
+		// A claim that is still being provisioned may miss the record of the deletion, and then needs a confirmation.
+		e.eventually("the disk is provisioned and recorded", func() bool {
+			claim := e.claim("cp-0-root")
+			isProvisioned := claim.Status.Phase == corev1.ClaimBound && get[cdiv1.DataVolume](e, claim.Name).Status.Phase == cdiv1.Succeeded
+			return isProvisioned && claim.Annotations[markers.Prefix+"member-disk"] != ""
+		})
 		diskUID, vm := disk(), e.vm("cp-0")
 		e.remove(p.object(), client.PropagationPolicy(propagation))
 		e.eventually("the control plane is deleted", func() bool { return p.object().Name == "" })
