@@ -108,6 +108,10 @@ race-product: ## like race, but only the packages that serve concurrent requests
 race-compile: ## fill the build cache for race-product
 	GOGC=400 $(GO) list $(RACE) -export -test ./kubevirt $(CONCURRENT) >/dev/null
 
+.PHONY: build-race
+build-race: ## build bin/kubevirt-redfish-race, with the race detector
+	$(GO) build $(RACE) -ldflags '-s -w' -o bin/kubevirt-redfish-race ./cmd/kubevirt-redfish
+
 .PHONY: test-chart
 test-chart: ## test the Helm chart and the kustomize overlays, without a cluster
 	HELM=$(HELM) $(TEST) ./test/chart
@@ -165,8 +169,7 @@ test-lab-guides: ## run the commands of the guides and the control plane tutoria
 
 # The product runs only in subprocesses, so the test program itself needs no race detector.
 .PHONY: test-lab-controllers
-test-lab-controllers: ## test the controllers on several labs at once, under the race detector
-	$(GO) build $(RACE) -ldflags '-s -w' -o bin/kubevirt-redfish-race ./cmd/kubevirt-redfish
+test-lab-controllers: build-race ## test the controllers on several labs at once, under the race detector
 	LAB=1 E2E_BINARY="$${E2E_BINARY:-$(CURDIR)/bin/kubevirt-redfish-race}" $(TEST) -timeout 120m -skip ^TestPlatforms ./test/controlplane $(ARGS)
 
 .PHONY: test-lab-platforms
