@@ -11,6 +11,9 @@ only_ran_out_of_time() {
 	grep -qx '    context deadline exceeded' "$log" && ! grep -qE 'Failing input|seed corpus' "$log"
 }
 
+for dir in "${@:2}"; do
+	[ -d "$dir" ] || { echo "$dir is not a directory" >&2; exit 1; }
+done
 matches=$(grep -roE '^func Fuzz[A-Za-z0-9_]+' --include='*_test.go' "${@:2}" | sed 's/:func /:/' | sort) || {
 	echo "found no fuzz target in ${*:2}" >&2
 	exit 1

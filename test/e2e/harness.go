@@ -112,7 +112,7 @@ func RunWithLab(m *testing.M) int {
 			parallel = labParallel
 			var err error
 			if lab, err = openLab(context.Background()); err != nil { // there is no test yet
-				fmt.Fprintln(os.Stderr, "starting the lab:", err)
+				fmt.Fprintln(os.Stderr, "failed to open the lab:", err)
 				return 1
 			}
 		}

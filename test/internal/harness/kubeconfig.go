@@ -25,6 +25,9 @@ func ReadKubeconfig(path string) (*rest.Config, error) {
 		return nil, fmt.Errorf("failed to read kubeconfig %q: %w", path, err)
 	}
 	config, err := clientcmd.NewDefaultClientConfig(*file, nil).ClientConfig()
+	if clientcmd.IsEmptyConfig(err) {
+		return nil, fmt.Errorf("kubeconfig %q names no server", path)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("kubeconfig %q is invalid: %w", path, err)
 	}

@@ -42,6 +42,7 @@ func TestLabNeedsAKubeconfigWithAServer(t *testing.T) {
 	for _, path := range []string{"", "missing", t.TempDir(), File(t, ""), File(t, "{"), File(t, noServer)} {
 		_, err := ConnectLab(path)
 		require.ErrorContains(t, err, "kubeconfig", path)
+		require.NotContains(t, err.Error(), "KUBERNETES_MASTER", "the harness ignores it")
 	}
 }
 
