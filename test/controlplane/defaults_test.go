@@ -1,7 +1,6 @@
 package controlplane
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -52,13 +51,7 @@ func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
 	harness.Consistently(e, 2*time.Second, func() bool { p.requireUndisturbed(); return true }, "the members stay")
 
 	e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"=nodeshutdown:NoExecute").succeeds()
-	defer func() {
-		e.patch(e.node(before.Host), "metadata: {annotations: {%s: null}}", guest.KeyNodeDown)
-		e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"-").succeeds()
-		e.eventually("the node is back", func() bool {
-			return !slices.ContainsFunc(e.node(before.Host).Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeUnreachable })
-		})
-	}()
+	defer func() { e.kubectl("taint", "node", before.Host, corev1.TaintNodeOutOfService+"-").succeeds() }()
 	e.eventually("the member is healthy on another node", func() bool {
 		m := p.object().Status.Members[0]
 		return m.Phase == v1alpha1.MemberHealthy && m.Host != before.Host
