@@ -48,7 +48,7 @@ help: ## list the targets
 	@awk -F ':.*## ' '/^##@/ {printf "%s%s\n", gap, substr($$0, 5); gap = "\n"} /^[a-z-]+:.*## / {printf "  %-21s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: run
-run: build ## build, then serve simulated VMs (stop with Ctrl-C)
+run: build ## build, then serve simulated VMs until Ctrl-C, with flags such as --listen in ARGS
 	bin/kubevirt-redfish serve --simulate $(ARGS)
 
 .PHONY: check
