@@ -91,6 +91,7 @@ func TestResetWarningRestsOnLiveReads(t *testing.T) {
 	require.Contains(t, b.disruptionWarning(t.Context(), b.systemNamed(t, "prod-0").Machine, redfish.ResetForceOff), "unknown")
 	remove()
 
+	b.waitForCapabilities(t) // after a conflict, the detection would read the halted VM into the cache
 	s.Faults().Add(sim.Rule{WatchLag: time.Hour})
 	_, err := s.vmClient("cp1").Patch(t.Context(), "prod-1", types.MergePatchType, []byte(`{"spec": {"runStrategy": "Halted"}}`), metav1.PatchOptions{})
 	require.NoError(t, err)

@@ -136,6 +136,7 @@ func TestPendingStartIsNotEndedByAGuestThatOnlyTheCacheHas(t *testing.T) {
 	s.SetUsers(sim.User{Name: "lagging", Token: "lagging"})
 	deliver := s.Faults().Add(sim.Rule{User: "lagging", Resource: "virtualmachineinstances", WatchLag: time.Hour})
 	lagging, _ := s.startReplicaWith(t, loopbackMedia, func(o *Options) { o.Config = s.RESTConfigFor("lagging") })
+	lagging.waitForCapabilities(t) // after a conflict, the detection would refresh the cache
 	current.triggerGuestAction(t, "shutdown")
 	current.waitForNode0(t, isOff)
 	stop()
