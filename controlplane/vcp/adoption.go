@@ -46,11 +46,13 @@ func (s *scope) adoptVMs(ctx context.Context) error {
 		if err != nil {
 			return s.reportAdoption(m.VM, err)
 		}
+		if err := s.takeControl(ctx, vm); err != nil {
+			return s.reportAdoption(m.VM, err)
+		}
 		adopted[m.VM] = vm
 	}
 	for vm, next := range adopted {
 		delete(next.Annotations, markers.Adopt)
-		s.takeControl(next)
 		if err := s.reportAdoption(vm, hosting.Change(ctx, s.Client, vm, next.DeepCopyInto)); err != nil {
 			return err
 		}

@@ -8,6 +8,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -81,11 +84,35 @@ func hasOwnerOfKind(o client.Object, kind string) bool {
 }
 
 func (s *scope) setOwnersAndNamespace(ctx context.Context, o client.Object, owners []metav1.OwnerReference) error {
+	namespace, err := s.namespaceOwner(ctx)
+	if err != nil {
+		return err
+	}
+	return s.setOwners(ctx, o, append(slices.Clone(owners), namespace))
+}
+
+// takeControl labels a VM that is about to be written, and replaces its controller reference. Other owners stay. The
+// namespace joins them in the same write, or the garbage collector could delete the VM before the next one.
+func (s *scope) takeControl(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
+	if !isOwnedByNamespace(vm) {
+		namespace, err := s.namespaceOwner(ctx)
+		if err != nil {
+			return err
+		}
+		vm.OwnerReferences = append(vm.OwnerReferences, namespace)
+	}
+	vm.Labels = labels.Merge(vm.Labels, vmpolicy.Labels(s.Plane.Name))
+	others := slices.DeleteFunc(vm.OwnerReferences, func(o metav1.OwnerReference) bool { return ptr.Deref(o.Controller, false) })
+	vm.OwnerReferences = append([]metav1.OwnerReference{vmpolicy.Owner(s.Plane)}, others...)
+	return nil
+}
+
+func (s *scope) namespaceOwner(ctx context.Context) (metav1.OwnerReference, error) {
 	var namespace corev1.Namespace
 	if err := s.Live.Get(ctx, client.ObjectKey{Name: s.Namespace}, &namespace); err != nil {
-		return fmt.Errorf("failed to read namespace: %w", err)
+		return metav1.OwnerReference{}, fmt.Errorf("failed to read namespace: %w", err)
 	}
-	return s.setOwners(ctx, o, append(slices.Clone(owners), metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: namespace.Name, UID: namespace.UID}))
+	return metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: namespace.Name, UID: namespace.UID}, nil
 }
 
 // namesPlane reports whether r refers to this control plane or a previous one of the same name.

@@ -15,9 +15,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -108,6 +106,9 @@ func (s *scope) createVM(ctx context.Context, name string) error {
 	}
 	s.group.Member(name).Evidence.UseLastClaims(vm)
 	defaults.Set(&vm.Spec.Template.Spec, &s.desired[name].Spec.Template.Spec)
+	if err := s.takeControl(ctx, vm); err != nil {
+		return err
+	}
 	return s.Client.Create(ctx, vm)
 }
 
@@ -117,7 +118,11 @@ func (s *scope) reclaimVM(ctx context.Context, vm *kubevirtv1.VirtualMachine) er
 	case controlled && s.isManaged(vm):
 		return errStale
 	case controlled, s.isOrphan(vm):
-		return hosting.Change(ctx, s.Client, vm, s.takeControl)
+		next := vm.DeepCopy()
+		if err := s.takeControl(ctx, next); err != nil {
+			return err
+		}
+		return hosting.Change(ctx, s.Client, vm, next.DeepCopyInto)
 	default:
 		return nameTaken("VirtualMachine", vm.Name)
 	}
@@ -130,13 +135,6 @@ func (s *scope) isOrphan(vm *kubevirtv1.VirtualMachine) bool {
 	}
 	owner, current := vmpolicy.Owner(s.Plane), metav1.GetControllerOf(vm)
 	return current == nil || current.APIVersion == owner.APIVersion && current.Kind == owner.Kind && current.Name == owner.Name
-}
-
-// takeControl labels a VM and replaces its controller reference. Other owners stay.
-func (s *scope) takeControl(vm *kubevirtv1.VirtualMachine) {
-	vm.Labels = labels.Merge(vm.Labels, vmpolicy.Labels(s.Plane.Name))
-	others := slices.DeleteFunc(vm.OwnerReferences, func(o metav1.OwnerReference) bool { return ptr.Deref(o.Controller, false) })
-	vm.OwnerReferences = append([]metav1.OwnerReference{vmpolicy.Owner(s.Plane)}, others...)
 }
 
 // updateVM writes the spec's template and the defaults to a member that is stopped or may restart.
