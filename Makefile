@@ -170,11 +170,18 @@ test-lab-guides: ## run the commands of the guides and the control plane tutoria
 # The product runs only in subprocesses, so the test program itself needs no race detector.
 .PHONY: test-lab-controllers
 test-lab-controllers: build-race ## test the controllers on several labs at once, under the race detector
-	LAB=1 E2E_BINARY="$${E2E_BINARY:-$(CURDIR)/bin/kubevirt-redfish-race}" $(TEST) -timeout 120m -skip ^TestPlatforms ./test/controlplane $(ARGS)
+	LAB=1 E2E_BINARY="$${E2E_BINARY:-$(CURDIR)/bin/kubevirt-redfish-race}" $(TEST) -timeout 120m -skip '^Test(Platforms|RealTarget)' ./test/controlplane $(ARGS)
 
 .PHONY: test-lab-platforms
 test-lab-platforms: ## test installations and a control plane's life with the rules of upstream, OpenShift Virtualization, Harvester and k3s
 	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane $(ARGS)
+
+HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
+
+.PHONY: test-target
+test-target: ## test the health checks against faults of real etcd members and API servers (downloads HAProxy on Debian 12)
+	'$(HAPROXY)' -v >/dev/null
+	LAB=1 HAPROXY='$(HAPROXY)' $(TEST) -v -run ^TestRealTarget ./test/controlplane $(ARGS)
 
 .PHONY: test-neighbours
 test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, on the lab (builds or downloads them; needs micromamba)
@@ -342,7 +349,7 @@ DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/
 $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
 
 .PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-target test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
 
 .PHONY: dist
 dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS, IMAGE and VULNDB (needs npm)

@@ -1,0 +1,117 @@
+package targetcluster
+
+import (
+	"crypto/rand"
+	"crypto/x509"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+)
+
+// Cluster is a running target cluster. Its processes belong to the test that started it, also those that a subtest restarts.
+type Cluster struct {
+	Members []*Member
+	// Kubeconfig is the path of the administrator's kubeconfig, which leads to the balancer.
+	Kubeconfig string
+
+	t                testing.TB
+	haproxy, address string
+	balancer         *harness.Process
+	token            string
+	// The API servers share a self-signed certificate, whose key also signs the tokens of service accounts.
+	certificate, key []byte
+}
+
+// Start runs a member for each node until the test ends. haproxy is the path of that program.
+func Start(t testing.TB, haproxy string, nodes ...Node) *Cluster {
+	t.Helper()
+	c := &Cluster{t: t, haproxy: haproxy, address: harness.FreeAddress(t), token: rand.Text()}
+	c.certificate, c.key = pki.SelfSigned(t, &x509.Certificate{
+		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(0, 0, 1),
+	})
+	c.Kubeconfig = c.kubeconfigFor(c.address)
+	for _, node := range nodes {
+		c.Members = append(c.Members, newMember(c, node.Name))
+	}
+	c.Repair(t)
+	for i, node := range nodes {
+		c.Members[i].startKubelet(node)
+	}
+	return c
+}
+
+// Repair starts every process that does not run, and waits until all API servers are ready.
+func (c *Cluster) Repair(t testing.TB) {
+	t.Helper()
+	harness.Eventually(t, func() bool {
+		for _, m := range c.Members {
+			m.startProcesses()
+		}
+		return !slices.ContainsFunc(c.Members, func(m *Member) bool { return !c.isReady(t, m.apiAddress) })
+	}, "the API servers do not become ready")
+	if !isRunning(c.balancer) {
+		c.startBalancer()
+	}
+	harness.Eventually(t, func() bool { return c.isReady(t, c.address) }, "the balancer does not become ready")
+}
+
+// balancerConfig has the health check and the timeouts that kubeadm's notes on high availability recommend.
+const balancerConfig = `global
+  maxconn 200
+listen apiservers
+  bind %s
+  mode tcp
+  balance roundrobin
+  retries 1
+  option redispatch
+  option httpchk GET /healthz
+  timeout connect 5s
+  timeout client 35s
+  timeout server 35s
+  timeout check 10s
+`
+
+func (c *Cluster) startBalancer() {
+	config := fmt.Appendf(nil, balancerConfig, c.address)
+	for _, m := range c.Members {
+		config = fmt.Appendf(config, "  server %s %s check check-ssl verify none\n", m.Name, m.apiAddress)
+	}
+	c.balancer = harness.Host().Start(c.t, c.haproxy, "-db", "-f", harness.File(c.t, string(config)))
+}
+
+// StopBalancer kills HAProxy.
+func (c *Cluster) StopBalancer() { c.balancer.Kill() }
+
+// ControllerManagerLeader returns the member whose controller manager would mark a node as not ready.
+func (c *Cluster) ControllerManagerLeader(t testing.TB) *Member {
+	t.Helper()
+	lease := c.client(c.address).Get(t, "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-controller-manager")
+	holder := lease.Body["spec"].(map[string]any)["holderIdentity"].(string)
+	i := slices.IndexFunc(c.Members, func(m *Member) bool { return strings.HasPrefix(holder, m.Name+"_") })
+	require.GreaterOrEqual(t, i, 0, "the holder %q is no member", holder)
+	return c.Members[i]
+}
+
+func (c *Cluster) isReady(t testing.TB, address string) bool {
+	return c.client(address).Try(t, "GET /readyz", nil).Status == http.StatusOK
+}
+
+func (c *Cluster) client(address string) harness.Client {
+	return harness.Client{URL: "https://" + address, Header: http.Header{"Authorization": {"Bearer " + c.token}}}
+}
+
+func (c *Cluster) kubeconfigFor(address string) string {
+	config := &rest.Config{Host: "https://" + address, BearerToken: c.token}
+	config.CAData = c.certificate
+	return harness.KubeconfigFile(c.t, config)
+}
