@@ -48,7 +48,7 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 		"one off":              {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0), func(o *quorum.Objects) { o.Instances = o.Instances[1:] }}, "MemberUnavailable", "power it on"},
 		"no agent":             {[]edit{noAgent}, "MemberUnavailable", "qemu-guest-agent"},
 		"installing":           {[]edit{noAgent, func(o *quorum.Objects) { o.Plane.Status.Members[0].Installed = false }}, "MemberInstalling", "installation has finished"},
-		"etcd is down":         {[]edit{withVerdict(`,"problem":"etcd is down"`)}, "MemberUnavailable", "repair its node or etcd member"},
+		"etcd is down":         {[]edit{withVerdict(`,"problem":"etcd is down"`)}, "MemberUnavailable", "check its etcd, API server and kubelet"},
 		"target unreachable":   {[]edit{withVerdict(`,"problem":"unreachable","unknown":true`)}, "MemberUnavailable", "restore the controller's access"},
 		"cordon in the target": {[]edit{withVerdict(`,"updating":"its node is cordoned"`)}, "TargetClusterUpdating", "uncordon the node there"},
 		"run strategy":         {[]edit{withStrategy(kubevirtv1.RunStrategyRerunOnFailure, 0)}, "MemberCannotRestart", "runStrategy to Always"},

@@ -82,8 +82,8 @@ func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 // State summarizes a control plane's health. It is the reason of the Available condition.
 type State string
 
-// States: all members healthy, a quorum healthy, no quorum healthy, no quorum installed, all members powered off, and
-// the target cluster cannot be queried.
+// States: all members healthy, a quorum known to work, a majority known to be down, no quorum installed, all members powered
+// off, and too little evidence for any of these.
 const (
 	Healthy      State = v1alpha1.ReasonHealthy
 	Held         State = v1alpha1.ReasonQuorumHeld
@@ -118,6 +118,8 @@ func (g *Group) tally() record.Tally {
 		Members:     g.Size(),
 		Voting:      g.Count((*Member).votes),
 		Unknown:     g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberUnknown }),
+		Starting:    g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberStarting }),
+		Stabilizing: g.Count((*Member).Stabilizing),
 		Established: installed >= g.Quorum(),
 	}
 }

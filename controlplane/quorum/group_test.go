@@ -42,6 +42,7 @@ func TestStateByMemberPhases(t *testing.T) {
 	for row, want := range map[string]quorum.State{
 		"Healthy Healthy Healthy": quorum.Healthy, "Healthy Healthy Off": quorum.Held, "Migrating Migrating Migrating": quorum.Held,
 		"Unknown Unknown Unknown": quorum.Unknown, "Unknown Off Off": quorum.Lost, "Installing? Off? Healthy": quorum.NotInstalled,
+		"Starting Starting Off": quorum.Unknown, "Starting Unhealthy Off": quorum.Lost,
 		"Off Off Off": quorum.Stopped, "Off Off Missing": quorum.Stopped, "Off": quorum.Stopped, "Off? Off? Off?": quorum.NotInstalled,
 		"Off Missing Missing": quorum.Lost, "Off Off Healthy": quorum.Lost, "Off Off Pending": quorum.Lost, "Off Off Stopping": quorum.Lost,
 	} {

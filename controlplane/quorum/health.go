@@ -24,9 +24,9 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	case o.OutOfScope:
 		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "its target cluster is not checked: " + outOfScope}
 	case !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire):
-		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "the last target cluster health check is too old"}
-	case verdict.Instance != m.Instance:
-		return &Verdict{Problem: "waiting for the first target cluster health check"}
+		return &Verdict{Instance: m.Instance, Unknown: true, Problem: problemOldCheck}
+	case verdict.Instance != m.Instance: // with a verdict about an earlier VMI, the member is starting
+		return &Verdict{Unknown: verdict.Version == 0, Problem: problemNoCheck}
 	default:
 		return &verdict
 	}
@@ -46,7 +46,9 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	switch {
 	case m.Problem != "":
 	case verdict.Problem != "":
-		m.Ready, m.Problem, m.Unknown = time.Time{}, text.Excerpt(verdict.Problem), verdict.Unknown
+		m.Ready = time.Time{}
+		m.Problem = text.Excerpt(verdict.Problem)
+		m.Unknown = verdict.Unknown || verdict.Inconclusive
 	default:
 		m.Ready = later(m.Ready, verdict.Since)
 	}
@@ -88,8 +90,10 @@ func (g *Group) unverified() string {
 		return "etcd is not verified: " + outOfScope
 	case g.Target == nil || g.hasVerdict(func(v Verdict) bool { return v.NotConnected }):
 		return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
+	case g.hasVerdict(func(v Verdict) bool { return v.Limited }):
+		return "etcd is not verified: the connection lacks permissions in the target cluster; run `kubevirt-redfish connect` again"
 	case g.hasVerdict(func(v Verdict) bool { return v.NodesOnly }):
-		return "etcd is not verified: the target cluster has no etcd operator or etcd pods, so only its API server and nodes are checked"
+		return "etcd is not verified: the target cluster does not show the health of etcd, so only its API server and nodes are checked"
 	case !g.hasVerdict(func(v Verdict) bool { return !v.Unknown }):
 		return "etcd is not verified: the target cluster has not answered the last check"
 	default:

@@ -18,21 +18,45 @@ func TestEtcdIsVerifiedOnlyIfTheLastCheckSawIt(t *testing.T) {
 		verdict, unverified string
 		mayDisrupt          bool
 	}{
-		"etcd was seen":  {`"v": 1`, "^$", true},
-		"only nodes":     {`"v": 1, "nodesOnly": true`, "only its API server and nodes are checked", true},
-		"no answer":      {`"v": 1, "unknown": true, "problem": "unreachable"`, "has not answered", false},
-		"no verdict yet": {`"v": 0`, "has not answered", false},
-		"not connected":  {`"v": 1, "notConnected": true`, "kubevirt-redfish connect", true},
+		"etcd was seen":   {`"v": 1`, "^$", true},
+		"only nodes":      {`"v": 1, "nodesOnly": true`, "only its API server and nodes are checked", true},
+		"old permissions": {`"v": 1, "limited": true`, "connect` again", true},
+		"no answer":       {`"v": 1, "unknown": true, "problem": "unreachable"`, "has not answered", false},
+		"no verdict yet":  {`"v": 0`, "has not answered", false},
+		"not connected":   {`"v": 1, "notConnected": true`, "kubevirt-redfish connect", true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := fixture.ControlPlane("cp1")
-			o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
-			for i := range o.Machines {
-				o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"instance": %q, %s}`, o.Instances[i].UID, c.verdict)
-			}
-			g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+			g := observeWithVerdicts(c.verdict, fixture.Started.Add(time.Hour))
 			require.Regexp(t, c.unverified, g.Unverified)
 			require.Equal(t, c.mayDisrupt, g.DisruptionAllowed())
 		})
 	}
+}
+
+func TestQuorumIsLostOnlyIfAMajorityIsKnownToBeDown(t *testing.T) {
+	now := fixture.Started.Add(time.Hour)
+	for name, c := range map[string]struct {
+		verdict string
+		state   quorum.State
+	}{
+		"just connected":         {`"v": 0`, quorum.Unknown},
+		"inconclusive":           {`"v": 1, "inconclusive": true, "problem": "silent"`, quorum.Unknown},
+		"passing since just now": {`"v": 1, "since": "` + now.Format(time.RFC3339) + `"`, quorum.Held},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := observeWithVerdicts(c.verdict, now)
+			require.Equal(t, c.state, g.State())
+			require.False(t, g.DisruptionAllowed())
+		})
+	}
+}
+
+// observeWithVerdicts gives each member a verdict with these JSON fields.
+func observeWithVerdicts(fields string, now time.Time) *quorum.Group {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
+	for i := range o.Machines {
+		o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"instance": %q, %s}`, o.Instances[i].UID, fields)
+	}
+	return quorum.Observe(o, now)
 }

@@ -44,7 +44,7 @@ type Member struct {
 	// Hindrance is why a restart would not restore the member, or "".
 	Hindrance string
 	// Failing is true if the target cluster reports a problem with this VMI, or it is not ready during a migration.
-	// Unknown is true if the only problem is that the target cluster cannot be queried.
+	// Unknown is true if the only problem is that the target cluster cannot be queried, or its answer is inconclusive.
 	Failing, Unknown bool
 	// Updating is why the target cluster may be about to take it down itself, or "".
 	Updating string
@@ -201,6 +201,9 @@ func (m *Member) setInstallPhase(t Timing, now time.Time) {
 
 // Healthy reports whether the phase is Healthy.
 func (m *Member) Healthy() bool { return m.Phase == v1alpha1.MemberHealthy }
+
+// Stabilizing reports whether an installed member passes every check, but has not done so for long enough to be healthy.
+func (m *Member) Stabilizing() bool { return m.Phase == v1alpha1.MemberStarting && !m.Ready.IsZero() }
 
 // MayVote reports whether its etcd may be running, regardless of health checks.
 func (m *Member) MayVote() bool { return record.MemberPhase(m.Phase).MayVote() }

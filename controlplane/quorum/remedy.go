@@ -15,12 +15,20 @@ const (
 	problemProbe   = "readiness probe is failing"
 )
 
+// The problems of a member without a current verdict.
+const (
+	problemNoCheck  = "waiting for the first target cluster health check"
+	problemOldCheck = "the last target cluster health check is too old"
+)
+
 const justWait = "wait until it is healthy"
 
 var problemRemedies = map[string]string{
-	problemPaused:  "unpause it",
-	problemNoAgent: "check that the guest has booted and runs qemu-guest-agent",
-	problemProbe:   "check the guest and its readiness probe",
+	problemPaused:   "unpause it",
+	problemNoAgent:  "check that the guest has booted and runs qemu-guest-agent",
+	problemProbe:    "check the guest and its readiness probe",
+	problemNoCheck:  justWait,
+	problemOldCheck: "check that the controller runs and can update the VMs",
 }
 
 var phaseRemedies = map[v1alpha1.MemberPhase]string{
@@ -30,12 +38,13 @@ var phaseRemedies = map[v1alpha1.MemberPhase]string{
 	v1alpha1.MemberInstalling: "wait until the installation has finished",
 	v1alpha1.MemberStalled:    "its installation has timed out, so repair or reinstall it",
 	v1alpha1.MemberHealthy:    "wait until the target cluster has finished its update, or uncordon the node there",
-	v1alpha1.MemberUnhealthy:  "repair its node or etcd member in the target cluster",
+	v1alpha1.MemberUnhealthy:  "check its etcd, API server and kubelet in the target cluster",
 	v1alpha1.MemberUnknown:    "restore the controller's access to the target cluster",
 }
 
 // remedy says what to do about a member that others wait for. It returns "" if Problem already does.
 func (g *Group) remedy(m *Member) string {
+	failsCheck := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberUnknown
 	switch {
 	case m.Evicting:
 		return justWait
@@ -51,7 +60,7 @@ func (g *Group) remedy(m *Member) string {
 		return "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, repair a lost one, or add a node"
-	case m.Phase == v1alpha1.MemberUnhealthy && problemRemedies[m.Problem] != "":
+	case failsCheck && problemRemedies[m.Problem] != "":
 		return problemRemedies[m.Problem]
 	case m.Phase == v1alpha1.MemberPending && m.inTransit:
 		return justWait

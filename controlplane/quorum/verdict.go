@@ -20,9 +20,13 @@ type Verdict struct {
 	Problem string `json:"problem,omitempty"`
 	// Unknown is true if the target cluster could not be queried. Problem says why.
 	Unknown bool `json:"unknown,omitempty"`
+	// Inconclusive is true if the target cluster answered, but Problem does not show that this member is down.
+	Inconclusive bool `json:"inconclusive,omitempty"`
+	// Limited is true if the connection lacks the permissions for some checks, as one of an earlier release does.
+	Limited bool `json:"limited,omitempty"`
 	// NotConnected is true if the kubeconfig Secret has never existed, as before an installation. Problem says so.
 	NotConnected bool `json:"notConnected,omitempty"`
-	// NodesOnly is true if the target cluster answered but showed nothing of etcd, as Talos and k3s do.
+	// NodesOnly is true if the target cluster answered but has no signal that would show a failed etcd.
 	NodesOnly bool `json:"nodesOnly,omitempty"`
 	// Updating is why the target cluster may be about to take this member down itself, or "".
 	Updating string `json:"updating,omitempty"`

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"strings"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +28,8 @@ import (
 
 // maxHostingCalls keeps a burst of polls from filling the queue of the rate limiter that all controllers share.
 const maxHostingCalls = 16
+
+const minInterval = time.Second
 
 // Options configures [AddWithLease]. All fields but Namespaces are required.
 type Options struct {
@@ -51,11 +54,13 @@ func AddTo(mgr manager.Manager, now func() time.Time, logger *slog.Logger) error
 }
 
 type reconciler struct {
-	client     client.Client
-	live       client.Reader
-	now        func() time.Time
-	logger     *slog.Logger
-	deadlines  deadlines
+	client    client.Client
+	live      client.Reader
+	now       func() time.Time
+	logger    *slog.Logger
+	deadlines deadlines
+	// sightings maps each control plane to those of its last poll. Storing them would cost a write for each poll.
+	sightings  sync.Map
 	namespaces hosting.Namespaces
 	// hostingCalls is held for a call to the hosting cluster, and never while a target cluster is queried.
 	hostingCalls semaphore
@@ -91,6 +96,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	group := quorum.Observe(objects, r.now())
 	if group.Target == nil {
 		r.deadlines.forget(request.NamespacedName)
+		r.sightings.Delete(request.NamespacedName)
 		return reconcile.Result{}, r.removeVerdicts(ctx, objects)
 	}
 	if !r.namespaces.Contains(request.Namespace) {
@@ -104,7 +110,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if objects.Plane != nil {
 		p.generation = objects.Plane.Generation
 	}
-	interval := max(time.Second, group.Target.Interval.Value())
+	interval := max(minInterval, group.Target.Interval.Value())
 	staleAt := p.time.Add(interval + maxPollDelay)
 	for _, m := range group.Members {
 		if err := r.storeVerdict(ctx, m, p); err != nil {
@@ -113,7 +119,12 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 			r.deadlines.set(request.NamespacedName, staleAt) // at once: the next write may take as long to fail
 		}
 	}
-	r.deadlines.set(request.NamespacedName, staleAt)
+	if group.First(p.keepsVerdict) == nil { // a kept verdict keeps its deadline too
+		r.deadlines.set(request.NamespacedName, staleAt)
+	}
+	if due := p.watch.due; !due.IsZero() {
+		interval = min(interval, max(minInterval, due.Sub(r.now())))
+	}
 	return reconcile.Result{RequeueAfter: interval}, nil
 }
 
@@ -130,12 +141,22 @@ func (r *reconciler) removeVerdicts(ctx context.Context, objects *quorum.Objects
 
 func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	p := &poll{machines: machinesOf(group)}
+	start := r.now()
 	var secret corev1.Secret
 	if p.err = r.readSecret(ctx, group, &secret); p.err == nil {
 		p.secretVersion = secret.ResourceVersion
 		p.state, p.err = query(ctx, &secret)
 	}
 	p.time = r.now()
+	// A failed poll forgets the sightings: a renewal at some time during an outage does not show that its writer is alive now.
+	plane := client.ObjectKey{Namespace: group.Namespace, Name: group.Name}
+	stored, _ := r.sightings.LoadAndDelete(plane)
+	if p.err == nil {
+		previous, _ := stored.(sightings)
+		p.watch = watch{previous: previous, current: sightings{}, start: start, end: p.time}
+		p.findings = p.state.judge(p.machines, group.Quorum(), p.watch.check)
+		r.sightings.Store(plane, p.watch.current)
+	}
 	return p
 }
 
@@ -150,7 +171,7 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 	defer r.hostingCalls.release()
 	switch err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, into); {
 	case apierrors.IsNotFound(err):
-		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", cause: errNoSecret}
+		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", remedy: "run `kubevirt-redfish connect`", cause: errNoSecret}
 	case err != nil:
 		return &queryError{text: fmt.Sprintf("%s %s (%s)", unreadableSecret, name, apierrors.ReasonForError(err)), cause: err}
 	default:

@@ -62,6 +62,9 @@ func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 		},
 	}).Build()
 	s.reconciler = newReconciler(c, c, Options{Now: func() time.Time { return s.time }, Logger: slog.New(slog.DiscardHandler)})
+	if group := quorum.Observe(s.objects, s.time); group.Target != nil {
+		s.poll(t.Context(), group) // so that the next poll sees the Leases change
+	}
 	return s
 }
 
@@ -228,7 +231,7 @@ func TestDeclaredMemberIsSeenToLeaveEtcd(t *testing.T) {
 func TestVerdictSaysIfEtcdWasNotSeen(t *testing.T) {
 	s := newTestEnv(t)
 	require.False(t, s.verdicts()[0].NodesOnly)
-	s.target = s.target.with("cluster", "").with("pods", "items: [{spec: {nodeName: prod-0}, status: {"+ready+"}}]")
+	s.target = s.target.with("cluster", "").with("pods", etcdPods(withProbe, "True"))
 	before := s.verdicts()[0]
 	require.False(t, before.NodesOnly)
 

@@ -36,13 +36,14 @@ func (c cannedTarget) RoundTrip(r *http.Request) (*http.Response, error) {
 func FuzzTargetResponses(f *testing.F) {
 	const ready = `"status":{"conditions":[{"type":"Ready","status":"True"}],"addresses":[{"address":"192.0.2.1"}]}`
 	const nodes = `{"items":[{"metadata":{"name":"a.example.test"},` + ready + `},{"metadata":{"name":"b"}}]}`
+	const leases = `{"items":[{"metadata":{"labels":{"kubernetes.io/hostname":"a"}},"spec":{"renewTime":"t","leaseDurationSeconds":40}}]}`
 	for _, message := range []string{"3 members are available", "2 of 3 members are available, b is unhealthy", "2 of 3 members are available, a.example.test is unhealthy"} {
 		etcd := `{"metadata":{"name":"cluster"},"status":{"conditions":[{"type":"EtcdMembersAvailable","status":"True","message":"` + message + `"}]}}`
-		f.Add(nodes, etcd, `{"data":{"1":"192.0.2.1"}}`)
+		f.Add(nodes, etcd, `{"data":{"1":"192.0.2.1"}}`, leases)
 	}
-	f.Add(nodes, "", `{"items":[{"spec":{"nodeName":"a.example.test"},`+ready+`}]}`)
-	f.Fuzz(func(t *testing.T, nodes, etcd, members string) {
-		responses := cannedTarget{"readyz": "ok", "nodes": nodes, "cluster": etcd, "etcd-endpoints": members, "pods": members}
+	f.Add(nodes, "", `{"items":[{"spec":{"nodeName":"a.example.test"},`+ready+`}]}`, leases)
+	f.Fuzz(func(t *testing.T, nodes, etcd, members, leases string) {
+		responses := cannedTarget{"readyz": "ok", "nodes": nodes, "cluster": etcd, "etcd-endpoints": members, "pods": members, "leases": leases}
 		s, err := (&cluster{url: "https://api.example.test", client: &http.Client{Transport: responses}}).readState(t.Context())
 		if err != nil {
 			require.Regexp(t, `^target [\w ./-]{1,120}$`, err.Error(), "the text is stored, so it quotes no response")
@@ -50,7 +51,7 @@ func FuzzTargetResponses(f *testing.F) {
 		}
 		a := machine{name: "a"}
 		require.LessOrEqual(t, utf8.RuneCountInString(s.bootID(a)), 64)
-		if s.verdict(a) != "" {
+		if problemOf(s, a) != "" {
 			return
 		}
 		require.Equal(t, "True", s.findNode(a).condition("Ready").Status)

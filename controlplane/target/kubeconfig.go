@@ -2,10 +2,8 @@ package target
 
 import (
 	"errors"
-	"io"
 	"net/http"
 	"strings"
-	"time"
 
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -16,11 +14,6 @@ type cluster struct {
 	url, token string
 	client     *http.Client
 }
-
-const (
-	queryTimeout     = 5 * time.Second
-	maxResponseBytes = 2 << 20
-)
 
 // connect uses only inline kubeconfig data: a plugin would run a tenant's command here, and a token file would leak our
 // token. Errors never quote the kubeconfig.
@@ -49,17 +42,4 @@ func connect(kubeconfig []byte) (*cluster, error) {
 		Transport:     &http.Transport{TLSClientConfig: tlsConfig, Proxy: http.ProxyFromEnvironment, MaxResponseHeaderBytes: 64 << 10},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
-}
-
-func (c *cluster) do(request *http.Request) (status int, body []byte, err error) {
-	if c.token != "" {
-		request.Header.Set("Authorization", "Bearer "+c.token)
-	}
-	response, err := c.client.Do(request)
-	if err != nil {
-		return 0, nil, err
-	}
-	defer func() { _ = response.Body.Close() }()
-	body, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
-	return response.StatusCode, body, err
 }

@@ -38,7 +38,7 @@ func (s *testEnv) leases() []coordinationv1.Lease {
 func TestVerdictExpiresAtOnceIfItCannotBeReplaced(t *testing.T) {
 	s := newTestEnv(t)
 	w := s.electLeader()
-	s.verdicts()
+	s.settle(s.target)
 	s.patchErr = errors.New("webhook is down")
 	s.verdicts()
 	require.True(t, s.isCurrent(w), "the stored verdicts are still right")
@@ -48,7 +48,7 @@ func TestVerdictExpiresAtOnceIfItCannotBeReplaced(t *testing.T) {
 	require.False(t, s.isCurrent(s.electLeader()), "a new leader knows no better")
 
 	w, s.patchErr = s.electLeader(), nil
-	require.NotEmpty(t, s.verdicts()[0].Problem)
+	require.NotEmpty(t, s.settle(s.target)[0].Problem)
 	require.True(t, s.isCurrent(w))
 }
 

@@ -1,6 +1,8 @@
 package target
 
 import (
+	"cmp"
+	"crypto/rand"
 	"encoding/base64"
 	"encoding/pem"
 	"fmt"
@@ -8,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -19,8 +22,17 @@ func kubeconfig(cluster, user string) []byte {
 	return fmt.Appendf(nil, "{apiVersion: v1, kind: Config, current-context: c, contexts: [{name: c, context: {cluster: c, user: u}}], clusters: [{name: c, cluster: {%s}}], users: [{name: u, user: {%s}}]}", cluster, user)
 }
 
-// responses maps the last path segment to a target's response, in YAML.
+// responses maps the last path segment to a target's response, in YAML, or to "!" with a status and a body. The Leases of
+// nodes are under "lease of NAME" or else "node leases". NOW stands for a time that differs in each response.
 type responses map[string]string
+
+func (rs responses) to(r *http.Request) string {
+	body := rs[path.Base(r.URL.Path)]
+	if node, ok := strings.CutPrefix(r.URL.Query().Get("fieldSelector"), "metadata.name="); ok {
+		body = cmp.Or(rs["lease of "+node], rs["node leases"])
+	}
+	return strings.ReplaceAll(body, "NOW", "t"+rand.Text())
+}
 
 func (rs responses) with(name, body string) responses {
 	changed := maps.Clone(rs)
@@ -32,9 +44,12 @@ func (rs responses) with(name, body string) responses {
 func serve(t *testing.T, rs *responses) []byte {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch body := (*rs)[path.Base(r.URL.Path)]; {
+		switch body := rs.to(r); {
 		case r.Header.Get("Authorization") != "Bearer s3cret", body == "":
 			http.Error(w, "s3cret", http.StatusNotFound)
+		case body[0] == '!':
+			status, _ := strconv.Atoi(body[1:4])
+			http.Error(w, body[4:], status)
 		case body[0] == '/':
 			http.Redirect(w, r, body, http.StatusFound)
 		default:
@@ -60,13 +75,29 @@ func etcdStatus(message string) string {
 	return "{metadata: {name: cluster}, status: {conditions: [{type: EtcdMembersAvailable, status: 'True', message: '" + message + "'}]}}"
 }
 
+func nodeLease(renewed string, seconds int) string {
+	return fmt.Sprintf("items: [{spec: {renewTime: '%s', leaseDurationSeconds: %d}}]", renewed, seconds)
+}
+
+const operatorLock = "openshift-cluster-etcd-operator-lock"
+
+func operatorLease(renewed string) string {
+	return "{metadata: {name: " + operatorLock + "}, spec: {renewTime: '" + renewed + "', leaseDurationSeconds: 137}}"
+}
+
+// problemOf judges a member as if every writer were alive.
+func problemOf(s *snapshot, m machine) string {
+	return s.judge([]machine{m}, 0, func(*heartbeat) liveness { return alive })[m.name].problem
+}
+
 var (
 	machines = []machine{{"a", ""}, {"b", ""}, {"c", "abc"}}
-	plain    = responses{"readyz": "ok", "pods": "{}", "nodes": `items:
+	plain    = responses{"readyz": "ok", "pods": "{}", "leases": "{}", "node leases": nodeLease("NOW", 40), "nodes": `items:
 - {metadata: {name: a}, status: {addresses: [{address: 192.0.2.1}], ` + ready + `}}
 - {metadata: {name: b.example.com}, status: {addresses: [{address: 192.0.2.2}], ` + ready + `}}
 - {metadata: {name: master-2}, status: {addresses: [{address: 192.0.2.3}], nodeInfo: {systemUUID: ABC}, ` + ready + `}}`}
-	openShift = plain.with("cluster", etcdStatus("3 members are available")).with("etcd-endpoints", "data: {a1: 192.0.2.1, b2: 192.0.2.2, c3: 192.0.2.3}")
+	openShift = plain.with("cluster", etcdStatus("3 members are available")).with("etcd-endpoints", "data: {a1: 192.0.2.1, b2: 192.0.2.2, c3: 192.0.2.3}").
+			with(operatorLock, operatorLease("NOW"))
 )
 
 func TestDetectsUnhealthyAndRemovedMembers(t *testing.T) {
@@ -89,7 +120,7 @@ func TestDetectsUnhealthyAndRemovedMembers(t *testing.T) {
 		state, err := readState(t, c.target)
 		require.NoError(t, err, name)
 		for _, m := range machines {
-			require.Equal(t, strings.Contains(c.unhealthy, m.name), state.verdict(m) != "", "%s: %s is unhealthy", name, m.name)
+			require.Equal(t, strings.Contains(c.unhealthy, m.name), problemOf(state, m) != "", "%s: %s is unhealthy", name, m.name)
 			require.Equal(t, strings.Contains(c.left, m.name), state.hasLeftEtcd(m, machines), "%s: %s has left", name, m.name)
 		}
 	}

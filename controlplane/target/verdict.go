@@ -41,6 +41,9 @@ type poll struct {
 	err           error
 	secretVersion string
 	machines      []machine
+	// watch and findings, by member, are empty unless state is valid.
+	watch    watch
+	findings map[string]finding
 	// generation is that of the spec, or 0 if the control plane is unmanaged.
 	generation int64
 	time       time.Time
@@ -57,15 +60,20 @@ func (p *poll) recordFor(m *quorum.Member) record {
 	previous := recordOf(m.VM)
 	next := record{Verdict: quorum.Verdict{Version: quorum.VerdictVersion, Instance: m.Instance}, SecretVersion: p.secretVersion}
 	if p.err == nil {
-		p.describe(machineOf(m), &next.Verdict)
+		p.describe(m, &next.Verdict)
 	} else {
-		next.Problem, next.WasConnected = p.err.Error(), previous.connected(m)
+		next.Problem, next.WasConnected = withRemedy(p.err), previous.connected(m)
 		next.NotConnected = errors.Is(p.err, errNoSecret) && !next.WasConnected
 		next.Unknown = !next.NotConnected
 	}
+	if p.findings[m.Name].severity == pending {
+		next.SecretVersion = previous.SecretVersion // `connect` waits for a finished check
+	}
 	next.BootID = cmp.Or(next.BootID, previous.BootID)
-	if next.OldBoot = p.isOldBoot(m, previous, next.BootID); next.OldBoot {
-		next.Problem = cmp.Or(next.Problem, "its node in the target cluster has not reported since the VM restarted")
+	next.OldBoot = p.isOldBoot(m, previous, next.BootID)
+	if next.OldBoot && (next.Problem == "" || next.Inconclusive) {
+		next.Problem = "its node in the target cluster has not reported since the VM restarted"
+		next.Inconclusive = false
 	}
 	next.Since = previous.Since
 	if next.Instance != previous.Instance || next.Problem != previous.Problem || next.Since.IsZero() {
@@ -75,12 +83,29 @@ func (p *poll) recordFor(m *quorum.Member) record {
 }
 
 // describe fills in what the target cluster says about a member.
-func (p *poll) describe(m machine, v *quorum.Verdict) {
-	v.Problem, v.Updating, v.BootID = p.state.verdict(m), p.state.updating(m), p.state.bootID(m)
+func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
+	m := machineOf(member)
+	if f := p.findings[m.name]; !p.keepsVerdict(member) {
+		v.Problem = f.problem
+		v.Inconclusive = f.severity == pending || f.severity == inconclusive
+	}
+	v.Updating = p.state.updating(m)
+	v.BootID = p.state.bootID(m)
 	v.NodesOnly = !p.state.showsEtcd()
-	if p.state.hasLeftEtcd(m, p.machines) {
+	v.Limited = p.state.limited
+	if p.state.hasLeftEtcd(m, p.machines) && p.watch.check(p.state.operator()) == alive {
 		v.Left = p.generation
 	}
+}
+
+// keepsVerdict reports whether a good verdict stays although the poll cannot confirm it yet, as on a new leader. Replacing it
+// would restart the stabilization period.
+func (p *poll) keepsVerdict(m *quorum.Member) bool {
+	if p.findings[m.Name].severity != pending {
+		return false
+	}
+	previous := recordOf(m.VM)
+	return previous.Version != 0 && previous.Instance == m.Instance && previous.Problem == ""
 }
 
 // isOldBoot reports whether the node's status may describe an earlier VMI, which stays ready for a while after it died.

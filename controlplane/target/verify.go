@@ -22,7 +22,7 @@ func Verify(ctx context.Context, server string, client *http.Client, group *quor
 		return err
 	}
 	if len(state.nodes.Items) == 0 {
-		return errors.New("wrong cluster: it has no control plane nodes")
+		return errors.New("it has no control plane nodes, so it is the wrong cluster or cannot be connected: " + withoutNodes)
 	}
 	for i := range state.nodes.Items {
 		node := &state.nodes.Items[i]

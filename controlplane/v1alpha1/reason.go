@@ -83,17 +83,17 @@ const (
 const (
 	// ReasonHealthy is set, with status True, while all members are healthy.
 	ReasonHealthy = "Healthy"
-	// ReasonQuorumHeld is set, with status True, while a quorum of members is healthy, or installed and migrating.
+	// ReasonQuorumHeld is set, with status True, while a quorum of members is installed, and passes every check or is migrating.
 	ReasonQuorumHeld = "QuorumHeld"
 	// ReasonNotInstalled is set, with status False, while less than a quorum of members is installed.
 	ReasonNotInstalled = "NotInstalled"
 	// ReasonStopped is set, with status False, while all members that have a VM are powered off or shutting down to stay
 	// off, and they are a quorum.
 	ReasonStopped = "Stopped"
-	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, because the target
-	// cluster cannot be queried.
+	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, or on starting ones that
+	// do not pass their checks yet.
 	ReasonUnknown = "Unknown"
-	// ReasonQuorumLost is set, with status False, while a quorum of members is installed, but too few are healthy.
+	// ReasonQuorumLost is set, with status False, while a quorum of members is installed, but a majority is known to be down.
 	ReasonQuorumLost = "QuorumLost"
 )
 
@@ -121,7 +121,7 @@ const (
 	ReasonMemberStarting = "MemberStarting"
 	// ReasonMemberUnhealthy is set while an installed member fails a check, after it was healthy or startTimeout passed.
 	ReasonMemberUnhealthy = "MemberUnhealthy"
-	// ReasonMemberUnknown is set while an installed member passes its own checks, but the target cluster cannot be queried.
+	// ReasonMemberUnknown is set while an installed member passes its own checks, but the target cluster gives no conclusive answer.
 	ReasonMemberUnknown = "MemberUnknown"
 	// ReasonMemberMigrating is set while an installed member is being live-migrated.
 	ReasonMemberMigrating = "MemberMigrating"
@@ -200,14 +200,14 @@ const (
 
 // Reasons of the [EtcdVerified] condition. Its status is False for all but the first.
 const (
-	// ReasonEtcdVerified is set when the last check of the target cluster saw etcd's operator or pods. It does not mean
+	// ReasonEtcdVerified is set when the last check of the target cluster would have noticed a failed etcd. It does not mean
 	// that etcd is healthy.
 	ReasonEtcdVerified = "EtcdVerified"
 	// ReasonAwaitingInstallation is set while no target cluster is connected, and less than a quorum of members is
 	// installed or stalled.
 	ReasonAwaitingInstallation = "AwaitingInstallation"
-	// ReasonEtcdNotVerified is set while no target cluster is connected, it does not answer or it shows only its nodes,
-	// although a quorum of members is installed or stalled.
+	// ReasonEtcdNotVerified is set while no target cluster is connected, it does not answer, it shows only its nodes or the
+	// connection lacks permissions, although a quorum of members is installed or stalled.
 	ReasonEtcdNotVerified = "EtcdNotVerified"
 )
 

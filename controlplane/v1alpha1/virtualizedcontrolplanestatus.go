@@ -36,7 +36,7 @@ const (
 	Placed = "Placed"
 	// Installing means members are running or awaiting an installer.
 	Installing = "Installing"
-	// Available means a quorum of members is healthy or migrating. It is unknown while the target cluster cannot be queried.
+	// Available means a quorum of members passes every check or is migrating. It is unknown without evidence either way.
 	Available = "Available"
 	// Degraded means a member which should be healthy by now is not.
 	Degraded = "Degraded"
@@ -145,7 +145,7 @@ const (
 	MemberHealthy MemberPhase = "Healthy"
 	// MemberUnhealthy runs and fails a check.
 	MemberUnhealthy MemberPhase = "Unhealthy"
-	// MemberUnknown passes its own checks, but the target cluster cannot be queried.
+	// MemberUnknown passes its own checks, but the target cluster gives no conclusive answer.
 	MemberUnknown MemberPhase = "Unknown"
 	// MemberMigrating is being live-migrated.
 	MemberMigrating MemberPhase = "Migrating"

@@ -45,7 +45,7 @@ func (s *scope) reportMembers(ctx context.Context) (err error) {
 func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
-		VMI: string(m.Instance), Phase: countedPhase(m), Maintenance: s.describeMaintenance(m),
+		VMI: string(m.Instance), Phase: countedPhase(m), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
 		Unused: unusedDisks(m.Evidence),
 	}
 	for i := range m.Evidence.Disks {

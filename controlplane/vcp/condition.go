@@ -136,10 +136,16 @@ func (s *scope) available() metav1.Condition {
 	switch state {
 	case quorum.Healthy, quorum.Held:
 		c.Status = metav1.ConditionTrue
+		if n := s.group.Count((*quorum.Member).Stabilizing); n > 0 {
+			c.Message += fmt.Sprintf(", and %d in the stabilization period", n)
+		}
 	case quorum.Stopped:
 		c.Message = "the members are powered off; start them with `kubevirt-redfish power on " + s.Name + " -n " + s.Namespace + "`"
 	case quorum.Unknown:
-		c.Status, c.Message = metav1.ConditionUnknown, s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberUnknown })
+		c.Status = metav1.ConditionUnknown
+		c.Message = s.describeMembers(func(m *quorum.Member) bool {
+			return m.Phase == v1alpha1.MemberUnknown || m.Phase == v1alpha1.MemberStarting
+		})
 	default:
 	}
 	return c

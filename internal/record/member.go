@@ -38,6 +38,8 @@ type MemberReport struct {
 	// VMI is the UID of the active VMI that Phase and Maintenance are about, or "" if there is none.
 	VMI   string      `json:"vmi,omitempty"`
 	Phase MemberPhase `json:"phase"`
+	// Stabilizing is true if Phase is Starting, and the member passes every check.
+	Stabilizing bool `json:"stabilizing,omitempty"`
 	// Maintenance is a sentence, or "". It names no other VM.
 	Maintenance string `json:"maintenance,omitempty"`
 	// Unused is nil if the member's disks may contain data.

@@ -7,6 +7,8 @@ func Majority(members int) int { return members/2 + 1 }
 type Tally struct {
 	// Members includes those whose VM is missing. Unknown counts those whose health cannot be checked.
 	Members, Voting, Unknown int
+	// Stabilizing counts those of the Starting members that pass every check. They work, but allow no other to go down yet.
+	Starting, Stabilizing int
 	// Established is true if a majority has been installed.
 	Established bool
 }
@@ -27,8 +29,12 @@ func (t Tally) Spare() int { return t.Voting - Majority(t.Members) }
 
 // State says that quorum is held, or that it is lost, only with evidence.
 func (t Tally) State() QuorumState {
-	holds := t.Spare() >= 0
-	mayHold := t.Spare()+t.Unknown >= 0
+	undecided := t.Unknown
+	if t.Established { // before that, a starting guest may be an installer
+		undecided += t.Starting
+	}
+	holds := t.Spare()+t.Stabilizing >= 0
+	mayHold := t.Spare()+undecided >= 0
 	switch {
 	case holds:
 		return QuorumHeld

@@ -31,9 +31,22 @@ kind: Role
 metadata: {name: quorum-reader, namespace: kube-system}
 rules:
   - {apiGroups: [""], resources: [pods], verbs: [list]} # kubeadm's etcd pods
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]} # the API servers' heartbeats
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: quorum-reader, namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorum-reader}
+subjects: [{kind: ServiceAccount, name: quorum-reader, namespace: kube-system}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: quorum-reader, namespace: kube-node-lease}
+rules:
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [list]} # the kubelets' heartbeats
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: quorum-reader, namespace: kube-node-lease}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: quorum-reader}
 subjects: [{kind: ServiceAccount, name: quorum-reader, namespace: kube-system}]

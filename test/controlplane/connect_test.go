@@ -33,7 +33,7 @@ func newSelfHostedEnv(t *testing.T) *env {
 	label("''")
 	t.Cleanup(func() {
 		label("null")
-		e.kubectl("delete", "--namespace=kube-system", "--ignore-not-found", "-f", readerManifest).succeeds()
+		e.kubectl("delete", "--namespace=", "--ignore-not-found", "-f", readerManifest).succeeds()
 	})
 	return e
 }
@@ -48,7 +48,7 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 	other := e.createPlane("other", "replicas: 1")
 	p := e.createHealthyPlane("cp", "members: [{name: node-1}, {name: node-2}, {name: node-3}]")
 	require.Regexp(t, `wrong cluster: its control plane node "node-1" is not a member of .*/other; nothing was changed`, e.connect(1, other.name))
-	require.Empty(t, e.kubectl("get", "--namespace=kube-system", "--ignore-not-found", "-f", readerManifest).succeeds())
+	require.Empty(t, e.kubectl("get", "--namespace=", "--ignore-not-found", "-f", readerManifest).succeeds())
 	require.Contains(t, e.connect(1, "absent"), "has no VMs of a control plane named absent")
 
 	foreign := e.create("{apiVersion: v1, kind: Secret, metadata: {name: cp-target}}")
@@ -85,6 +85,13 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 	e.connect(1, "cp", closedPort)
 	require.Equal(t, secret.Data, get[corev1.Secret](e, "cp-target").Data, "a wrong address does not replace a working one")
 
+	e.kubectl("delete", "--namespace=kube-node-lease", "rolebinding", "quorum-reader").succeeds() // earlier releases created none
+	const advice = "run `kubevirt-redfish connect` again"
+	e.eventually("status names the missing permission", func() bool { return strings.Contains(e.run(0, "status"), advice) })
+	e.waitEvictable("node-1")
+	e.connect(0, "cp")
+	require.NotContains(t, e.run(0, "status"), advice)
+
 	e.remove(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "kube-system", Name: "quorum-reader"}})
 	e.waitDenied("node-1", "target API server returned 401")
 	e.connect(0, "cp")
@@ -112,7 +119,15 @@ func TestConnectAnnotatesUnmanagedVMs(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "kubeconfig")
 	require.NoError(t, clientcmd.WriteToFile(*file, path))
 
+	for _, namespace := range []string{"openshift-etcd", "openshift-etcd-operator"} {
+		created := e.create("{apiVersion: v1, kind: Namespace, metadata: {name: %s}}", namespace)
+		t.Cleanup(func() { e.kubectl("delete", "namespace", created.GetName()).succeeds() })
+	}
+
 	require.Contains(t, e.connect(0, "hand", "--target-kubeconfig", path), markers.TargetSecret+": hand-target")
+	const reader = "--as=system:serviceaccount:kube-system:quorum-reader"
+	e.kubectl("auth", "can-i", reader, "--namespace=openshift-etcd", "list", "pods").succeeds()
+	e.kubectl("auth", "can-i", reader, "--namespace=openshift-etcd-operator", "get", "leases/openshift-cluster-etcd-operator-lock").succeeds()
 	for _, name := range hosts {
 		require.Equal(t, "hand-target", e.vm(name).Annotations[markers.TargetSecret])
 		require.False(t, quorum.VerdictOf(e.vm(name)).Unknown)

@@ -135,7 +135,8 @@ func (h hosting) startTarget() {
 	require.NoError(h.t, err)
 	for _, name := range prodMembers {
 		target.JoinTargetNode(h.t, name, "")
-		h.run(`kubectl run etcd-%[1]s -n kube-system --image=etcd -l component=etcd --overrides='{"spec": {"nodeName": "%[1]s"}}'`, name)
+		h.run(`kubectl run etcd-%[1]s -n kube-system --image=etcd -l component=etcd --override-type=strategic \
+			--overrides='{"spec": {"nodeName": "%[1]s", "containers": [{"name": "etcd-%[1]s", "readinessProbe": {"httpGet": {"port": 2381}}}]}}'`, name)
 	}
 	h.run(`kubectl wait -n kube-system node/prod-{0,1,2} pod/etcd-prod-{0,1,2} --for=condition=Ready --timeout=5m`)
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -24,7 +25,10 @@ import (
 // Admin is an administrator's access to the target cluster.
 type Admin struct{ config *rest.Config }
 
-const readerManifest = "examples/target-reader.yaml"
+const (
+	readerManifest    = "examples/target-reader.yaml"
+	openShiftManifest = "examples/openshift/target-reader.yaml"
+)
 
 // readerKey names the ServiceAccount in readerManifest, and its token Secret.
 var readerKey = client.ObjectKey{Namespace: "kube-system", Name: "quorum-reader"}
@@ -49,7 +53,7 @@ func verify(ctx context.Context, config *rest.Config, group *quorum.Group) error
 	return target.Verify(ctx, config.Host, c, group)
 }
 
-// createReader applies readerManifest and returns its ServiceAccount's access, once that passes the checks.
+// createReader applies the manifests and returns their ServiceAccount's access, once that passes the checks.
 func (a *Admin) createReader(ctx context.Context, group *quorum.Group) (*rest.Config, error) {
 	config := rest.CopyConfig(a.config)
 	config.Timeout = time.Minute // discovery ignores ctx
@@ -57,7 +61,10 @@ func (a *Admin) createReader(ctx context.Context, group *quorum.Group) (*rest.Co
 	if err != nil {
 		return nil, err
 	}
-	if err := applyReader(ctx, c); err != nil {
+	if err := apply(ctx, c, readerManifest); err != nil {
+		return nil, err
+	}
+	if err := apply(ctx, c, openShiftManifest); client.IgnoreNotFound(err) != nil { // other clusters lack its namespaces
 		return nil, err
 	}
 	var reader *rest.Config
@@ -71,13 +78,21 @@ func (a *Admin) createReader(ctx context.Context, group *quorum.Group) (*rest.Co
 		return cmdutil.Transient(verify(ctx, reader, group))
 	})
 	if err != nil {
-		return nil, fmt.Errorf("the ServiceAccount %s cannot run the checks: %w", readerKey, err)
+		return nil, fmt.Errorf("the ServiceAccount %s cannot run the checks: %w%s", readerKey, err, proxyAdvice(a.config.Host))
 	}
 	return reader, nil
 }
 
-func applyReader(ctx context.Context, c client.Client) error {
-	manifest, err := manifests.Files.ReadFile(readerManifest)
+// proxyAdvice recognizes Rancher's proxy, which by default refuses the tokens of service accounts.
+func proxyAdvice(server string) string {
+	if !strings.Contains(server, "/k8s/clusters/") {
+		return ""
+	}
+	return "; this kubeconfig leads through Rancher, so use the cluster's own, which names its API server"
+}
+
+func apply(ctx context.Context, c client.Client, path string) error {
+	manifest, err := manifests.Files.ReadFile(path)
 	if err != nil {
 		return err
 	}

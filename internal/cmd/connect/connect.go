@@ -91,7 +91,7 @@ func (o *Options) report(p *controlPlane, members []member) {
 	}
 	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
 		o.printf("%s is connected: drains and rollouts now wait for its API server and nodes.\n", o.Plane)
-		o.printf("etcd is not verified, because the target cluster has no etcd operator or etcd pods.\n")
+		o.printf("etcd is not verified, because the target cluster does not show its health.\n")
 	} else {
 		o.printf("%s is connected: drains and rollouts now wait for its etcd.\n", o.Plane)
 	}

@@ -161,7 +161,7 @@ func (p *controlPlane) restore(ctx context.Context) string {
 	return "the previous settings were restored"
 }
 
-// waitForVerdicts waits until the controller has checked every member with the Secret as it is now.
+// waitForVerdicts waits until the controller has checked every member with the Secret and the permissions as they are now.
 func (p *controlPlane) waitForVerdicts(ctx context.Context, report func(line string)) (members []member, err error) {
 	err = cmdutil.Wait{Interval: pollInterval, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
 		group, err := p.readGroup(ctx)
@@ -173,10 +173,11 @@ func (p *controlPlane) waitForVerdicts(ctx context.Context, report func(line str
 			if m.VM == nil {
 				continue
 			}
-			if target.SecretVersionOf(m.VM) != p.secret.ResourceVersion {
+			verdict := quorum.VerdictOf(m.VM)
+			if target.SecretVersionOf(m.VM) != p.secret.ResourceVersion || verdict.Limited {
 				return false, nil
 			}
-			members = append(members, member{m.Name, quorum.VerdictOf(m.VM)})
+			members = append(members, member{m.Name, verdict})
 		}
 		return true, nil
 	})

@@ -91,7 +91,7 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 		}
 		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
 	}
-	r.Warnings = selected.Warnings(nodes)
+	r.Warnings = append(selected.Warnings(nodes), describeLimitedConnections(selected.Groups)...)
 	return r, nil
 }
 
@@ -105,12 +105,24 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 	}
 	groups = scope.filter(groups)
 	r := &Report{ControlPlanes: c.describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
+	r.Warnings = append(r.Warnings, describeLimitedConnections(groups)...)
 	for i := range r.ControlPlanes {
 		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
 			p.DisruptionAllowed = nil // what is unknown may forbid it
 		}
 	}
 	return r, nil
+}
+
+// describeLimitedConnections names the control planes that need `connect` again.
+func describeLimitedConnections(groups []*quorum.Group) (warnings []string) {
+	isLimited := func(m *quorum.Member) bool { return quorum.VerdictOf(m.VM).Limited }
+	for _, g := range groups {
+		if g.First(isLimited) != nil {
+			warnings = append(warnings, g.String()+": "+g.Unverified)
+		}
+	}
+	return warnings
 }
 
 // describeUnfinishedChanges names the rollouts that wait for their owner, the disks that cannot grow, and the

@@ -246,3 +246,14 @@ func TestWatchShowsChangesAndOutlastsAnOutage(t *testing.T) {
 		require.ErrorIs(t, c.Watch(t.Context(), Scope{}, nil), outage, "a first read is not retried")
 	})
 }
+
+func TestStatusAsksToConnectAgainIfPermissionsAreMissing(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
+	o.Machines[0].Annotations[markers.TargetHealth] = `{"v": 1, "limited": true}`
+	c, out := newRestartRunner(o)
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	c.PrintReport(r)
+	require.Regexp(t, "warning: cp1/prod: etcd is not verified: .*run `kubevirt-redfish connect` again", out.String())
+}

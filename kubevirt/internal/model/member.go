@@ -93,6 +93,12 @@ func (m *Machine) confirmPhase(reported record.MemberPhase) record.MemberPhase {
 	return reported
 }
 
+// isStabilizing believes the controller only while the VMI agrees, like [Machine.confirmPhase].
+func (m *Machine) isStabilizing() bool {
+	report := m.currentReport()
+	return report != nil && report.Stabilizing && m.IsReady()
+}
+
 // Maintenance returns a sentence about planned work that affects the member, or "".
 func (m *Machine) Maintenance() string {
 	if r := m.currentReport(); r != nil {

@@ -71,14 +71,23 @@ func CountQuorum(machines []*Machine) Quorum {
 		return Quorum{}
 	}
 	var q Quorum
-	var unknown int
+	var tally record.Tally
 	for _, m := range members {
 		q = q.with(m)
-		if m != nil && m.MemberPhase() == record.MemberUnknown {
-			unknown++
+		switch {
+		case m == nil:
+		case m.MemberPhase() == record.MemberUnknown:
+			tally.Unknown++
+		case m.MemberPhase() == record.MemberStarting:
+			tally.Starting++
+			if m.isStabilizing() {
+				tally.Stabilizing++
+			}
 		}
 	}
-	tally := record.Tally{Members: int(q.Members), Voting: int(q.Voting), Unknown: unknown, Established: isEstablished(machines, q.Needed())}
+	tally.Members = int(q.Members)
+	tally.Voting = int(q.Voting)
+	tally.Established = isEstablished(machines, q.Needed())
 	q.State = tally.State()
 	return q
 }

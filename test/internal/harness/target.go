@@ -12,11 +12,20 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 )
 
-const heartbeatInterval = 3 * time.Second
+const (
+	heartbeatInterval = 3 * time.Second
+	nodeLeases        = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+)
+
+// renewedLease returns the spec of a Lease that has just been renewed, as a JSON field.
+func renewedLease() string {
+	return fmt.Sprintf(`"spec": {"renewTime": %q}`, time.Now().UTC().Format(metav1.RFC3339Micro))
+}
 
 // JoinTargetNode stands in for the kubelet in a member's guest, so that the lab can be its own target cluster. It registers a
 // control plane node and keeps it ready until the test ends. systemUUID may be empty. If the test creates the pod
@@ -25,6 +34,7 @@ func (l *Lab) JoinTargetNode(t testing.TB, name, systemUUID string) {
 	t.Helper()
 	const node = `{"metadata": {"name": %q, "labels": {"node-role.kubernetes.io/control-plane": ""}}, "status": {"nodeInfo": {"systemUUID": %q}}}`
 	l.api.Must(t, "POST /api/v1/nodes", Raw(fmt.Sprintf(node, name, systemUUID)))
+	l.api.Try(t, "POST "+nodeLeases, Raw(fmt.Sprintf(`{"metadata": {"name": %q}}`, name))) // an earlier test may have left it
 	var kubelet sync.WaitGroup
 	t.Cleanup(kubelet.Wait)
 	kubelet.Go(func() { l.keepReady(t.Context(), name) })
@@ -39,6 +49,7 @@ func (l *Lab) keepReady(ctx context.Context, node string) {
 	for ctx.Err() == nil {
 		reportReady("nodes/"+node, "lastHeartbeatTime")
 		reportReady("namespaces/kube-system/pods/etcd-"+node, "lastProbeTime")
+		_, _ = l.api.With(strategicMerge).Send(ctx, "PATCH "+nodeLeases+"/"+node, Raw("{"+renewedLease()+"}"))
 		select {
 		case <-ctx.Done():
 		case <-time.After(heartbeatInterval):
@@ -68,6 +79,9 @@ func (s OpenShiftState) response(name string) string {
 		"cluster": fmt.Sprintf(`{metadata: {name: cluster}, status: {conditions: [{type: EtcdMembersAvailable, status: "True", message: %q},
   {type: NodeInstallerProgressing, status: %q}]}}`, members, map[bool]string{false: "False", true: "True"}[s.NewRevision]),
 		"etcd-endpoints": "data: {a: 192.0.2.0, b: 192.0.2.1, c: 192.0.2.2}",
+		"leases":         "items: [{" + renewedLease() + "}]",
+
+		"openshift-cluster-etcd-operator-lock": "{metadata: {name: lock}, " + renewedLease() + "}",
 	}[name]
 }
 

@@ -1,0 +1,63 @@
+package target
+
+import (
+	"slices"
+	"strings"
+)
+
+// item holds the fields read from a Node, Pod, Lease, ConfigMap or OpenShift Etcd.
+type item struct {
+	Metadata struct {
+		Name        string
+		Annotations machineConfig
+		Labels      struct {
+			Hostname string `json:"kubernetes.io/hostname"`
+		}
+	}
+	Data map[string]string
+	Spec struct {
+		NodeName      string
+		Unschedulable bool
+		Containers    []container
+		// RenewTime is text, because it is only compared with its earlier value.
+		RenewTime            string
+		LeaseDurationSeconds int32
+	}
+	Status struct {
+		Conditions []condition
+		Addresses  []struct{ Address string }
+		NodeInfo   struct{ SystemUUID, BootID, OSImage string }
+	}
+}
+
+// machineConfig holds the node annotations of OpenShift's machine-config operator.
+type machineConfig struct {
+	State   string `json:"machineconfiguration.openshift.io/state"`
+	Current string `json:"machineconfiguration.openshift.io/currentConfig"`
+	Desired string `json:"machineconfiguration.openshift.io/desiredConfig"`
+}
+
+type container struct{ ReadinessProbe *struct{} }
+
+type condition struct{ Type, Status, Message string }
+
+func (i *item) condition(kind string) condition {
+	for _, c := range i.Status.Conditions {
+		if c.Type == kind {
+			return c
+		}
+	}
+	return condition{}
+}
+
+func (i *item) hasAddress(address string) bool {
+	return slices.Contains(i.Status.Addresses, struct{ Address string }{address})
+}
+
+func (i *item) isReady() bool { return i.condition("Ready").Status == "True" }
+
+// shortName returns a host name without its domain.
+func shortName(host string) string {
+	name, _, _ := strings.Cut(host, ".")
+	return name
+}

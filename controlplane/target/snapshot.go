@@ -1,0 +1,149 @@
+package target
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+)
+
+// snapshot is the state of a target whose API server is ready.
+type snapshot struct {
+	nodes struct{ Items []item }
+	// pods are those of etcd, if it runs in pods.
+	pods struct{ Items []item }
+	// nodeLeases has an entry for each node, which is empty if its Lease is missing. It is nil without permission.
+	nodeLeases map[string]*item
+	// apiServerLeases are not read on OpenShift.
+	apiServerLeases struct{ Items []item }
+	// etcd (the operator's status), voters (their addresses) and operatorLease exist only on OpenShift.
+	etcd, voters, operatorLease item
+	// limited is true if a permission is missing that earlier releases did not ask for.
+	limited bool
+}
+
+// maxMembers limits the requests and the time that a hostile target can cause.
+const maxMembers = 16
+
+var errTooManyMembers = &queryError{text: "target cluster reports too many members"}
+
+const leasesIn = "/apis/coordination.k8s.io/v1/namespaces/"
+
+// readState makes five to seven requests, and one for each control plane node.
+func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
+	defer cancel()
+	defer c.client.CloseIdleConnections()
+	if err := c.get(ctx, "/readyz", nil); err != nil {
+		return nil, err
+	}
+	var s snapshot
+	for _, read := range []func(context.Context, *snapshot) error{c.readNodes, c.readNodeLeases, c.readEtcd} {
+		if err := read(ctx, &s); err != nil {
+			return nil, err
+		}
+		if s.isTooLarge() {
+			return nil, errTooManyMembers
+		}
+	}
+	return &s, nil
+}
+
+func (s *snapshot) isTooLarge() bool {
+	members := max(len(s.nodes.Items), len(s.pods.Items), len(s.voters.Data))
+	hasLongMessage := len(s.etcd.condition(membersAvailable).Message) > 100*maxMembers
+	hasManyLeases := len(s.apiServerLeases.Items) > 10*maxMembers // a Lease outlives its API server by an hour
+	return members > maxMembers || hasLongMessage || hasManyLeases
+}
+
+func (c *cluster) readNodes(ctx context.Context, s *snapshot) error {
+	const withRole = "/api/v1/nodes?labelSelector=node-role.kubernetes.io%2F"
+	if err := c.get(ctx, withRole+"control-plane", &s.nodes); err != nil || len(s.nodes.Items) > 0 {
+		return err
+	}
+	return c.get(ctx, withRole+"master", &s.nodes)
+}
+
+// readNodeLeases asks for each Lease by name, because a list would include those of all workers. The name is in the query,
+// which errors do not quote.
+func (c *cluster) readNodeLeases(ctx context.Context, s *snapshot) error {
+	leases := map[string]*item{}
+	for i := range s.nodes.Items {
+		name := s.nodes.Items[i].Metadata.Name
+		var found struct{ Items [1]item }
+		err := c.get(ctx, leasesIn+"kube-node-lease/leases?fieldSelector="+url.QueryEscape("metadata.name="+name), &found)
+		if err != nil {
+			return s.tolerateDenial(err)
+		}
+		leases[name] = &found.Items[0]
+	}
+	s.nodeLeases = leases
+	return nil
+}
+
+func (c *cluster) readEtcd(ctx context.Context, s *snapshot) error {
+	err := c.get(ctx, "/apis/operator.openshift.io/v1/etcds/cluster", &s.etcd)
+	if err == nil {
+		return c.readOpenShift(ctx, s)
+	}
+	if statusOf(err) != http.StatusNotFound {
+		return err
+	}
+	if err := c.get(ctx, "/api/v1/namespaces/kube-system/pods?labelSelector=component%3Detcd", &s.pods); err != nil {
+		return err
+	}
+	const identityLeases = leasesIn + "kube-system/leases?labelSelector=apiserver.kubernetes.io%2Fidentity%3Dkube-apiserver"
+	return s.tolerateDenial(c.get(ctx, identityLeases, &s.apiServerLeases))
+}
+
+// tolerateDenial keeps a connection working that an earlier release has made without the permission for a request.
+func (s *snapshot) tolerateDenial(err error) error {
+	if statusOf(err) != http.StatusForbidden {
+		return err
+	}
+	s.limited = true
+	return nil
+}
+
+// machine identifies a member in the target cluster.
+type machine struct{ name, uuid string }
+
+// findNode matches by firmware UUID, then by name. It returns nil if neither matches.
+func (s *snapshot) findNode(m machine) (named *item) {
+	for i := range s.nodes.Items {
+		n := &s.nodes.Items[i]
+		if m.uuid != "" && strings.EqualFold(n.Status.NodeInfo.SystemUUID, m.uuid) {
+			return n
+		}
+		if shortName(n.Metadata.Name) == m.name {
+			named = n
+		}
+	}
+	return named
+}
+
+// updating returns why the target cluster may be about to take the member down, or "". An etcd revision restarts one
+// member after another, so it applies to all.
+func (s *snapshot) updating(m machine) string {
+	switch node := s.findNode(m); {
+	case node == nil:
+		return ""
+	case node.Metadata.Annotations.State == "Working" || node.Metadata.Annotations.Desired != node.Metadata.Annotations.Current:
+		return "the machine-config operator is updating its node in the target cluster"
+	case node.Spec.Unschedulable:
+		return "its node in the target cluster is cordoned"
+	case s.etcd.condition("NodeInstallerProgressing").Status == "True":
+		return "the target cluster is rolling out an etcd revision"
+	default:
+		return ""
+	}
+}
+
+// bootID returns the boot ID of the member's node, or "". It is truncated because it is stored.
+func (s *snapshot) bootID(m machine) string {
+	if node := s.findNode(m); node != nil {
+		return fmt.Sprintf("%.64s", node.Status.NodeInfo.BootID)
+	}
+	return ""
+}
