@@ -84,7 +84,7 @@ func observeMembers(states ...string) (*quorum.Objects, *quorum.Group) {
 		m.VM.Annotations[record.MemberAnnotation] = record.MemberReport{
 			VM: string(m.VM.UID), VMI: string(m.Instance), ControlPlane: g.Name, Members: []string{"prod-0", "prod-1", "prod-2"},
 			Established: g.State() != quorum.NotInstalled,
-			Phase:       record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing}),
+			Phase:       record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown}),
 			Stabilizing: m.Stabilizing(),
 		}.String()
 		if m.Installed {

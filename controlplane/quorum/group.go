@@ -117,15 +117,17 @@ func (g *Group) tally() record.Tally {
 	return record.Tally{
 		Members:     g.Size(),
 		Voting:      g.Count((*Member).votes),
-		Unknown:     g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberUnknown }),
+		Unknown:     g.Count(func(m *Member) bool { return m.countedPhase() == record.MemberUnknown }),
 		Starting:    g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberStarting }),
 		Stabilizing: g.Count((*Member).Stabilizing),
 		Established: installed >= g.Quorum(),
 	}
 }
 
-func (m *Member) votes() bool {
-	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing}).Votes()
+func (m *Member) votes() bool { return m.countedPhase().Votes() }
+
+func (m *Member) countedPhase() record.MemberPhase {
+	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown})
 }
 
 // isStopped reports whether a quorum of members has been powered off, and no other is meant to run.

@@ -54,10 +54,11 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	}
 }
 
-// checkMigration sets Failing if a migrating member is known not to work. verdict may be nil.
+// checkMigration sets Failing if a migrating member is known not to work, and Unknown if that is in doubt. verdict may be nil.
 func (m *Member) checkMigration(verdict *Verdict) {
 	failsProbe := !m.Agentless && condition(m.VMI, kubevirtv1.VirtualMachineInstanceReady).Status == corev1.ConditionFalse
-	m.Failing = failsProbe || verdict.findsFault(m.Instance)
+	m.Unknown = verdict.findsFault(m.Instance) && verdict.Inconclusive
+	m.Failing = failsProbe || verdict.findsFault(m.Instance) && !m.Unknown
 }
 
 // expectsNoAgent is false for an installed guest that has lost its agent: that shows a hang or a reboot long before the

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -51,9 +52,21 @@ func TestQuorumIsLostOnlyIfAMajorityIsKnownToBeDown(t *testing.T) {
 	}
 }
 
+func TestMigratingMemberWithAnInconclusiveVerdictIsNeitherUpNorDown(t *testing.T) {
+	g := observeWithVerdicts(`"v": 1, "inconclusive": true, "problem": "silent"`, fixture.Started.Add(time.Hour), func(o *quorum.Objects) {
+		for i := range o.Instances {
+			o.Instances[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
+		}
+	})
+	require.Equal(t, quorum.Unknown, g.State())
+}
+
 // observeWithVerdicts gives each member a verdict with these JSON fields.
-func observeWithVerdicts(fields string, now time.Time) *quorum.Group {
+func observeWithVerdicts(fields string, now time.Time, edits ...edit) *quorum.Group {
 	o := fixture.ControlPlane("cp1")
+	for _, edit := range edits {
+		edit(o)
+	}
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
 	for i := range o.Machines {
 		o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"instance": %q, %s}`, o.Instances[i].UID, fields)

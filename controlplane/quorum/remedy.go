@@ -42,9 +42,13 @@ var phaseRemedies = map[v1alpha1.MemberPhase]string{
 	v1alpha1.MemberUnknown:    "restore the controller's access to the target cluster",
 }
 
+// failsCheck is false for a member that only needs time to start.
+func (m *Member) failsCheck() bool {
+	return m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberUnknown
+}
+
 // remedy says what to do about a member that others wait for. It returns "" if Problem already does.
 func (g *Group) remedy(m *Member) string {
-	failsCheck := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberUnknown
 	switch {
 	case m.Evicting:
 		return justWait
@@ -60,7 +64,7 @@ func (g *Group) remedy(m *Member) string {
 		return "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, repair a lost one, or add a node"
-	case failsCheck && problemRemedies[m.Problem] != "":
+	case m.failsCheck() && problemRemedies[m.Problem] != "":
 		return problemRemedies[m.Problem]
 	case m.Phase == v1alpha1.MemberPending && m.inTransit:
 		return justWait

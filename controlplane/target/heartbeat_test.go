@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -61,15 +59,8 @@ func TestSilentWriterDoesNotShortenTheInterval(t *testing.T) {
 func TestFirstSightOfALeaseProvesNothing(t *testing.T) {
 	s := newTestEnv(t)
 	s.electLeader()
-	checkedSecret := func() string {
-		var vm kubevirtv1.VirtualMachine
-		require.NoError(t, s.client.Get(t.Context(), client.ObjectKeyFromObject(&s.objects.Machines[0]), &vm))
-		return SecretVersionOf(&vm)
-	}
 	require.Equal(t, allUnknown, summarize(s.verdicts()))
-	require.Empty(t, checkedSecret(), "connect keeps waiting")
 	require.Equal(t, allGood, summarize(s.verdicts()))
-	require.NotEmpty(t, checkedSecret())
 }
 
 func TestRenewalDuringAnOutageProvesNothing(t *testing.T) {

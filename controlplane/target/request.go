@@ -100,7 +100,10 @@ func connectionError(cause error) error {
 		return &queryError{text: "target API server's certificate is from another CA", remedy: "if its CA has changed, " + runConnect, cause: cause}
 	}
 	if _, ok := errors.AsType[*tls.CertificateVerificationError](cause); ok {
-		return &queryError{text: "target API server's certificate has expired or is not valid for its address", remedy: "renew that certificate", cause: cause}
+		return &queryError{
+			text: "target API server's certificate has expired or is not valid for its address", cause: cause,
+			remedy: "renew that certificate, or use an address that it names",
+		}
 	}
 	return &queryError{
 		text: "target API server is unreachable", cause: cause,

@@ -1,12 +1,14 @@
 package target
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 )
 
 // withoutNodes says which clusters cannot be checked.
-const withoutNodes = "members need a kubelet, which the controllers of k0s lack by default"
+const withoutNodes = "each member needs a node with the role control-plane, which the controllers of k0s lack by default"
 
 // voterCondition is on the nodes of k3s and RKE2 that run etcd.
 const voterCondition = "EtcdIsVoter"
@@ -14,7 +16,7 @@ const voterCondition = "EtcdIsVoter"
 // signals returns all that the target cluster says about a member. A signal that the distribution does not have passes.
 func (s *snapshot) signals(m machine) []signal {
 	if len(s.nodes.Items) == 0 {
-		return []signal{{finding: finding{inconclusive, "the target cluster has no control plane nodes; " + withoutNodes + ", so add one or disconnect it"}}}
+		return []signal{{finding: finding{inconclusive, "the target cluster has no control plane nodes; " + withoutNodes}}}
 	}
 	node := s.findNode(m)
 	if node == nil {
@@ -39,11 +41,12 @@ func (s *snapshot) showsEtcd() bool {
 	hasProbe := func(pod item) bool { // unlike kubeadm's, RKE2's pods are ready whenever they run
 		return slices.ContainsFunc(pod.Spec.Containers, func(c container) bool { return c.ReadinessProbe != nil })
 	}
-	writesThroughOwnEtcd := func(node item) bool {
-		isTalos := strings.HasPrefix(node.Status.NodeInfo.OSImage, "Talos ")
-		return node.condition(voterCondition).Status != "" || isTalos && s.apiServerRenewal(&node) != ""
+	usesOwnEtcd := func(node item) bool {
+		return node.condition(voterCondition).Status != "" || strings.HasPrefix(node.Status.NodeInfo.OSImage, "Talos ")
 	}
-	return slices.ContainsFunc(s.pods.Items, hasProbe) || slices.ContainsFunc(s.nodes.Items, writesThroughOwnEtcd)
+	byNode, _ := s.apiServerRenewals()
+	tellsServersApart := len(byNode) >= max(1, len(s.nodes.Items)-1)
+	return slices.ContainsFunc(s.pods.Items, hasProbe) || tellsServersApart && slices.ContainsFunc(s.nodes.Items, usesOwnEtcd)
 }
 
 func (s *snapshot) lacksReadyPod(node *item) bool {
@@ -64,24 +67,31 @@ func (s *snapshot) kubelet(m machine, node *item) *heartbeat {
 // apiServer returns nil unless the cluster's API servers have Leases that name their nodes. With kubeadm, k3s, RKE2 and Talos,
 // an API server uses only the etcd on its node, so each renewal is a write through that etcd.
 func (s *snapshot) apiServer(m machine, node *item) *heartbeat {
-	if !slices.ContainsFunc(s.nodes.Items, func(n item) bool { return s.apiServerRenewal(&n) != "" }) {
+	byNode, others := s.apiServerRenewals()
+	if len(byNode) == 0 {
 		return nil
 	}
 	return &heartbeat{
-		writer: "API server of " + m.name, renewal: s.apiServerRenewal(node), period: defaultPeriod,
+		writer: "API server of " + m.name, renewal: cmp.Or(byNode[node.Metadata.Name], others), period: defaultPeriod,
 		silence: finding{fault, "its API server has stopped renewing its Lease in etcd"},
 	}
 }
 
-// apiServerRenewal covers all Leases of the node. One remains for an hour after the host name has gained or lost a domain.
-func (s *snapshot) apiServerRenewal(node *item) string {
-	var renewals strings.Builder
+// apiServerRenewals joins the renewals of each node's Leases, of which there are two for an hour after a change of its domain.
+// others are those of hosts that are named unlike any node. They stand for the nodes that are left.
+func (s *snapshot) apiServerRenewals() (byNode map[string]string, others string) {
+	byNode = map[string]string{}
 	for i := range s.apiServerLeases.Items {
-		if lease := &s.apiServerLeases.Items[i]; isSameHost(lease.Metadata.Labels.Hostname, node.Metadata.Name) {
-			renewals.WriteString(lease.Spec.RenewTime)
+		lease := &s.apiServerLeases.Items[i]
+		var name string
+		if n := slices.IndexFunc(s.nodes.Items, func(node item) bool { return isSameHost(lease.Metadata.Labels.Hostname, node.Metadata.Name) }); n >= 0 {
+			name = s.nodes.Items[n].Metadata.Name
 		}
+		byNode[name] += fmt.Sprintf("%.64s", lease.Spec.RenewTime)
 	}
-	return renewals.String()
+	others = byNode[""]
+	delete(byNode, "")
+	return byNode, others
 }
 
 // isSameHost lets one of the names lack its domain.

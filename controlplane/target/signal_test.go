@@ -2,6 +2,7 @@ package target
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -100,7 +101,8 @@ func TestStaleAndFalseSignalsAreNoEvidence(t *testing.T) {
 
 		// Talos 00270f1: controllers/k8s/control_plane.go gives an API server only its own etcd.
 		"Talos: the kubelet reports through another member": {talos.with("leases", firstCannotWrite), firstBad, "API server"},
-		"Talos: the API server's Lease has expired":         {talos.with("leases", strings.Replace(talos["leases"], "Prod-0", "other", 1)), firstBad, "API server"},
+		"Talos: the API server's Lease has expired":         {talos.with("leases", regexp.MustCompile(".*Prod-0.*").ReplaceAllString(talos["leases"], "")), firstBad, "API server"},
+		"Talos: a host with another name cannot write":      {talos.with("leases", strings.Replace(firstCannotWrite, "Prod-0", "other", 1)), firstBad, "API server"},
 
 		"k0s: controllers have no node": {k3s.with("nodes", "{}"), allUnknown, "k0s"},
 	} {
@@ -123,10 +125,13 @@ func TestEtcdIsVerifiedOnlyWhereItsFailureWouldShow(t *testing.T) {
 		"k3s":       {k3s, true},
 		"Talos":     {talos, true},
 
-		"OpenShift without the operator's Lease": {soundOpenShift.with(operatorLock, ""), false},
-		"pods without a readiness probe":         {kubeadm.with("pods", rke2["pods"]), false},
-		"external etcd":                          {kubeadm.with("pods", "{}"), false},
-		"Talos whose Leases name other hosts":    {talos.with("leases", strings.ReplaceAll(talos["leases"], "Prod", "other")), false},
+		"OpenShift without the operator's Lease":  {soundOpenShift.with(operatorLock, ""), false},
+		"pods without a readiness probe":          {kubeadm.with("pods", rke2["pods"]), false},
+		"one host has another name than its node": {k3s.with("leases", strings.Replace(k3s["leases"], "Prod-0", "other", 1)), true},
+		"two hosts have other names":              {k3s.with("leases", strings.Replace(k3s["leases"], "Prod", "other", 2)), false},
+		"k3s without Leases of API servers":       {k3s.with("leases", "{}"), false},
+		"external etcd":                           {kubeadm.with("pods", "{}"), false},
+		"Talos whose Leases name other hosts":     {talos.with("leases", strings.ReplaceAll(talos["leases"], "Prod", "other")), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			verdicts := newTestEnv(t).settle(c.target)

@@ -66,9 +66,6 @@ func (p *poll) recordFor(m *quorum.Member) record {
 		next.NotConnected = errors.Is(p.err, errNoSecret) && !next.WasConnected
 		next.Unknown = !next.NotConnected
 	}
-	if p.findings[m.Name].severity == pending {
-		next.SecretVersion = previous.SecretVersion // `connect` waits for a finished check
-	}
 	next.BootID = cmp.Or(next.BootID, previous.BootID)
 	next.OldBoot = p.isOldBoot(m, previous, next.BootID)
 	if next.OldBoot && (next.Problem == "" || next.Inconclusive) {

@@ -67,7 +67,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 
 // countedPhase is the phase that the server needs in order to count as the controller does.
 func countedPhase(m *quorum.Member) record.MemberPhase {
-	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing})
+	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown})
 }
 
 // unusedDisks returns nil if the disks may contain data.

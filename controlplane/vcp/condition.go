@@ -144,7 +144,7 @@ func (s *scope) available() metav1.Condition {
 	case quorum.Unknown:
 		c.Status = metav1.ConditionUnknown
 		c.Message = s.describeMembers(func(m *quorum.Member) bool {
-			return m.Phase == v1alpha1.MemberUnknown || m.Phase == v1alpha1.MemberStarting
+			return m.Unknown || m.Phase == v1alpha1.MemberStarting
 		})
 	default:
 	}

@@ -57,13 +57,15 @@ func (p MemberPhase) Counted(guest Guest) MemberPhase {
 		return MemberInstalling
 	case guest.Failing:
 		return MemberUnhealthy
+	case guest.Unknown:
+		return MemberUnknown
 	default:
 		return p
 	}
 }
 
 // Guest is what is known about a member apart from its phase.
-type Guest struct{ Installed, Failing bool }
+type Guest struct{ Installed, Failing, Unknown bool }
 
 // Votes reports whether a member whose counted phase this is makes up quorum.
 func (p MemberPhase) Votes() bool { return p == MemberHealthy || p == MemberMigrating }

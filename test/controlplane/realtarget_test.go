@@ -48,6 +48,7 @@ func connectRealTarget(t *testing.T, nodes ...targetcluster.Node) realTarget {
 	require.Contains(t, r.connect(0, "cp", "--target-kubeconfig", r.cluster.Kubeconfig), "now wait for its etcd")
 	r.waitCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
 	r.waitHealthy()
+	r.waitEvictable("cp-0")
 	return r
 }
 

@@ -32,7 +32,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
 	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "", "kubeconfig `FILE` of an administrator of the target cluster")
 	flags.StringVar(&f.Server, "target-server", "", "`URL` at which the controller reaches the target's API server (default: from the target kubeconfig)")
-	flags.DurationVar(&f.Timeout, "timeout", 2*time.Minute, "`TIME` to wait for the target cluster, and then for the controller")
+	flags.DurationVar(&f.Timeout, "timeout", time.Minute, "`TIME` to wait for the target cluster, and then for the controller")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		f.Hosting, f.Plane.Namespace, f.Out = c.Client, c.Namespace, cmd.OutOrStdout()
 		return Run(ctx, f.Options)

@@ -85,7 +85,7 @@ type member struct {
 
 func (o *Options) report(p *controlPlane, members []member) {
 	for _, m := range members {
-		if m.Problem != "" {
+		if m.Problem != "" && !m.Inconclusive { // the first check cannot have seen a Lease change
 			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
 		}
 	}

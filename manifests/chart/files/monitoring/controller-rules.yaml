@@ -84,7 +84,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: The controller cannot query a target cluster.
+          summary: A control plane's quorum is unknown.
           description: >-
             The health of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} is unknown, which
             blocks the drains of its nodes. The target cluster may be down.
