@@ -49,6 +49,7 @@ func TestTargetThatCannotBeQueriedIsUnknown(t *testing.T) {
 	p.waitCondition(v1alpha1.EtcdVerified, "False", "EtcdNotVerified")
 	target := e.startOpenShift()
 	p.waitCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
+	p.waitHealthy() // the members are also unknown until their Leases have changed
 
 	target.Report(harness.OpenShiftState{Unauthorized: true})
 	for i := range 3 {
