@@ -42,6 +42,7 @@ func BenchmarkCalls(b *testing.B) {
 		resetType, wantState string
 		wantRequests         int
 	}{{"ForceOff", "Off", 2}, {"On", "On", 3}, {"On", "On", 2}, {"ForceRestart", "On", 3}, {"GracefulShutdown", "Off", 3}} {
+		p.waitIdle(b) // a background patch follows the first start
 		requireCount(b, "API calls of "+reset.resetType, reset.wantRequests, countRequests(reset.wantRequests-readsPerChange, func() {
 			response := admin.Do(b, "POST "+systemPath+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": reset.resetType})
 			require.Equal(b, http.StatusNoContent, response.Status, response.Text)
