@@ -122,7 +122,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if group.First(p.keepsVerdict) == nil { // a kept verdict keeps its deadline too
 		r.deadlines.set(request.NamespacedName, staleAt)
 	}
-	if due := p.watch.due; !due.IsZero() {
+	if due := p.liveness.due; !due.IsZero() {
 		interval = min(interval, max(minInterval, due.Sub(r.now())))
 	}
 	return reconcile.Result{RequeueAfter: interval}, nil
@@ -153,9 +153,9 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	stored, _ := r.sightings.LoadAndDelete(plane)
 	if p.err == nil {
 		previous, _ := stored.(sightings)
-		p.watch = watch{previous: previous, current: sightings{}, start: start, end: p.time}
-		p.findings = p.state.judge(p.machines, group.Quorum(), p.watch.check)
-		r.sightings.Store(plane, p.watch.current)
+		p.liveness = livenessCheck{previous: previous, current: sightings{}, start: start, end: p.time}
+		p.findings = p.state.judge(p.machines, group.Quorum(), p.liveness.observe)
+		r.sightings.Store(plane, p.liveness.current)
 	}
 	return p
 }

@@ -53,9 +53,9 @@ type sighting struct {
 // sightings are by writer.
 type sightings map[string]sighting
 
-// watch compares the heartbeats of a poll with those of the previous one. It never interprets a time of the target, whose
+// livenessCheck compares the heartbeats of a poll with those of the previous one. It never interprets a time of the target, whose
 // clocks may be wrong.
-type watch struct {
+type livenessCheck struct {
 	previous, current sightings
 	// The poll has read the Leases between start and end.
 	start, end time.Time
@@ -63,28 +63,28 @@ type watch struct {
 	due time.Time
 }
 
-// check records a heartbeat. If there is none to read, h is nil and its writer's status counts as it is.
-func (w *watch) check(h *heartbeat) liveness {
+// observe records a heartbeat. If there is none to read, h is nil and its writer's status counts as it is.
+func (c *livenessCheck) observe(h *heartbeat) liveness {
 	if h == nil {
 		return alive
 	}
 	renewal := sha256.Sum256([]byte(h.renewal))
-	seen, known := w.previous[h.writer]
+	seen, known := c.previous[h.writer]
 	isNew := seen.renewal != renewal
 	if isNew {
-		seen = sighting{renewal: renewal, since: w.end, changed: known}
+		seen = sighting{renewal: renewal, since: c.end, changed: known}
 	}
-	w.current[h.writer] = seen
+	c.current[h.writer] = seen
 
 	deadline := seen.since.Add(h.patience())
-	if h.renewal == "" || !w.start.Before(deadline) {
+	if h.renewal == "" || !c.start.Before(deadline) {
 		return silent
 	}
 	if isNew && seen.changed {
 		return alive
 	}
-	if w.due.IsZero() || deadline.Before(w.due) {
-		w.due = deadline
+	if c.due.IsZero() || deadline.Before(c.due) {
+		c.due = deadline
 	}
 	if seen.changed {
 		return alive

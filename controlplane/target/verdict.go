@@ -41,8 +41,8 @@ type poll struct {
 	err           error
 	secretVersion string
 	machines      []machine
-	// watch and findings, by member, are empty unless state is valid.
-	watch    watch
+	// liveness and findings, by member, are empty unless state is valid.
+	liveness livenessCheck
 	findings map[string]finding
 	// generation is that of the spec, or 0 if the control plane is unmanaged.
 	generation int64
@@ -90,7 +90,7 @@ func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
 	v.BootID = p.state.bootID(m)
 	v.NodesOnly = !p.state.showsEtcd()
 	v.Limited = p.state.limited
-	if p.state.hasLeftEtcd(m, p.machines) && p.watch.check(p.state.operator()) == alive {
+	if p.state.hasLeftEtcd(m, p.machines) && p.liveness.observe(p.state.operator()) == alive {
 		v.Left = p.generation
 	}
 }
