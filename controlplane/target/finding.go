@@ -1,5 +1,7 @@
 package target
 
+import records "github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+
 // severity orders the findings about a member.
 type severity int
 
@@ -39,7 +41,7 @@ func (s signal) weigh(writer liveness) finding {
 	case writer == silent:
 		return s.writer.silence
 	case writer == unproven && s.severity == passed:
-		return finding{pending, "the target cluster has not been watched for long enough; wait for the next check"}
+		return finding{pending, records.NotWatchedYet}
 	default:
 		return s.finding
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -85,7 +86,7 @@ type member struct {
 
 func (o *Options) report(p *controlPlane, members []member) {
 	for _, m := range members {
-		if m.Problem != "" && !m.Inconclusive { // the first check cannot have seen a Lease change
+		if m.Problem != "" && m.Problem != record.NotWatchedYet {
 			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
 		}
 	}
