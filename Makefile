@@ -283,7 +283,7 @@ soak-administrator: ## have a random administrator do 100 actions on the lab for
 
 .PHONY: bench
 bench: ## measure CPU, memory and API requests against their limits
-	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp ./controlplane/target
 
 .PHONY: bench-fence
 bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)

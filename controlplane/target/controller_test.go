@@ -31,7 +31,7 @@ var prod = client.ObjectKey{Namespace: "cp", Name: "prod"}
 
 // testEnv is the control plane prod in a fake hosting cluster, with a mock OpenShift target and a manual clock.
 type testEnv struct {
-	*testing.T
+	testing.TB
 	*reconciler
 	objects    *quorum.Objects
 	target     responses
@@ -42,9 +42,9 @@ type testEnv struct {
 	patchErr error
 }
 
-func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
+func newTestEnv(t testing.TB, edits ...func(*quorum.Objects)) *testEnv {
 	t.Helper()
-	s := &testEnv{T: t, objects: fixture.ControlPlane(prod.Namespace), time: fixture.Started.Add(time.Hour), target: withFirstNode("", "", "first")}
+	s := &testEnv{TB: t, objects: fixture.ControlPlane(prod.Namespace), time: fixture.Started.Add(time.Hour), target: withFirstNode("", "", "first")}
 	s.kubeconfig = serve(t, &s.target)
 	s.objects.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader", Interval: "10s"}
 	for _, edit := range edits {

@@ -41,7 +41,7 @@ func (rs responses) with(name, body string) responses {
 }
 
 // serve starts a target that answers with the current value of rs, and returns a kubeconfig for it.
-func serve(t *testing.T, rs *responses) []byte {
+func serve(t testing.TB, rs *responses) []byte {
 	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch body := rs.to(r); {
