@@ -1,7 +1,11 @@
 package controlplane
 
 import (
+	"encoding/pem"
 	"fmt"
+	"net/http"
+	"net/http/httputil"
+	"net/url"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -132,4 +137,30 @@ func TestConnectAnnotatesUnmanagedVMs(t *testing.T) {
 		require.Equal(t, "hand-target", e.vm(name).Annotations[markers.TargetSecret])
 		require.False(t, quorum.VerdictOf(e.vm(name)).Unknown)
 	}
+}
+
+// Rancher's proxy serves a cluster below /k8s/clusters/ID, and by default accepts only its own tokens.
+func TestConnectThroughRancherAsksForTheClustersOwnKubeconfig(t *testing.T) {
+	const path, token = "/k8s/clusters/c-1", "rancher"
+	e := newSelfHostedEnv(t)
+	p := e.createHealthyPlane("cp", "members: [{name: node-1}, {name: node-2}, {name: node-3}]")
+	apiServer, err := url.Parse(e.lab.Config.Host)
+	require.NoError(t, err)
+	proxy := httputil.NewSingleHostReverseProxy(apiServer)
+	proxy.Transport, err = rest.TransportFor(e.lab.Config)
+	require.NoError(t, err)
+	rancher := harness.NewServer(t, http.StripPrefix(path, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "Bearer "+token {
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		r.Header.Del("Authorization")
+		proxy.ServeHTTP(w, r)
+	})))
+	rancher.StartTLS()
+	config := &rest.Config{Host: rancher.URL + path, BearerToken: token}
+	config.CAData = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: rancher.Certificate().Raw})
+
+	require.Regexp(t, "401.*leads through Rancher, so use the cluster's own", e.connect(1, "cp", "--target-kubeconfig", harness.KubeconfigFile(t, config)))
+	require.Nil(t, p.object().Spec.Health.Target)
 }
