@@ -53,7 +53,8 @@ func BenchmarkUpload(b *testing.B) {
 	product := func(v *vm, begin time.Time) {
 		var started time.Time
 		u.boot("vm/"+v.name, func() {
-			if started.IsZero() && v.hasStartedImage() {
+			transferred := len(u.transfers) > 0 // polling takes CPU time, and the baseline too starts it only then
+			if transferred && started.IsZero() && v.hasStartedImage() {
 				started = time.Now()
 			}
 		})
