@@ -179,9 +179,19 @@ test-lab-platforms: ## test installations and a control plane's life with the ru
 HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
 
 .PHONY: test-target
-test-target: ## test the health checks against faults of real etcd members and API servers (downloads HAProxy on Debian 12)
+test-target: ## run the next two suites, one after the other
+	$(MAKE) test-target-processes
+	$(MAKE) test-target-guests
+
+.PHONY: test-target-processes
+test-target-processes: ## test the health checks against faults of real etcd members and API servers (downloads HAProxy on Debian 12)
 	'$(HAPROXY)' -v >/dev/null
 	LAB=1 HAPROXY='$(HAPROXY)' $(TEST) -v -run ^TestRealTarget ./test/controlplane $(ARGS)
+
+.PHONY: test-target-guests
+test-target-guests: ## drain, update and repair a kubeadm cluster on real guests (needs root and micromamba)
+	'$(HAPROXY)' -v >/dev/null
+	LAB_REAL=1 LAB_KUBEADM=1 HAPROXY='$(HAPROXY)' $(TEST) -timeout 90m -v -run ^TestKubeadm ./test/real $(ARGS)
 
 .PHONY: test-neighbours
 test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, on the lab (builds or downloads them; needs micromamba)
@@ -349,7 +359,7 @@ DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/
 $(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
 
 .PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-target test-dist ## run all suites but soak, test-neighbours, test-real and test-distro; do this before a release
+test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-target-processes test-dist ## run all suites but soak, test-neighbours and those with real guests; do this before a release
 
 .PHONY: dist
 dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS, IMAGE and VULNDB (needs npm)

@@ -35,7 +35,7 @@ func connectRealTarget(t *testing.T, nodes ...targetcluster.Node) realTarget {
 	t.Helper()
 	haproxy := os.Getenv("HAPROXY")
 	if haproxy == "" {
-		t.Skip("needs HAProxy: make test-target")
+		t.Skip("needs HAProxy: make test-target-processes")
 	}
 	r := realTarget{plane: newEnv(t).createHealthyPlane("cp")}
 	r.cluster = targetcluster.Start(t, haproxy, nodes...)

@@ -92,7 +92,7 @@ func (v *vm) hasStartedImage() bool {
 
 func BenchmarkThreeUploads(b *testing.B) {
 	u := newUploadBench(b)
-	create(b, u.namespace, fmt.Sprintf(controlPlaneManifest, u.bmc))
+	create(b, u.namespace, fmt.Sprintf(etcdManifest, u.bmc))
 	kubectl(b, "-n", u.namespace, "wait", "vcp/etcd", "--for=condition=Provisioned", "--timeout", timeout.String())
 	peak := u.boot("etcd", func() {})
 	shell.Run(b, "kubevirt-redfish", "power", "off", "etcd", "-n", u.namespace, "--all", "--force", "--insecure")

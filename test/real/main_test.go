@@ -77,8 +77,11 @@ func runInside(state string) error {
 // buildImages has to run outside the lab's network, because it downloads packages.
 func buildImages(state string) error {
 	scripts := ironicScripts
-	if distroSelected {
+	switch {
+	case distroSelected:
 		scripts = distroScripts
+	case kubeadmSelected:
+		scripts = kubeadmScripts
 	}
 	_, err := harness.Host().Output(context.Background(), scripts+"build.sh", state)
 	return err

@@ -3,7 +3,6 @@ package targetcluster
 import (
 	"crypto/rand"
 	"crypto/x509"
-	"fmt"
 	"net"
 	"net/http"
 	"slices"
@@ -65,28 +64,12 @@ func (c *Cluster) Repair(t testing.TB) {
 	harness.Eventually(t, func() bool { return c.isReady(t, c.address) }, "the balancer does not become ready")
 }
 
-// balancerConfig has the health check and the timeouts that kubeadm's notes on high availability recommend.
-const balancerConfig = `global
-  maxconn 200
-listen apiservers
-  bind %s
-  mode tcp
-  balance roundrobin
-  retries 1
-  option redispatch
-  option httpchk GET /healthz
-  timeout connect 5s
-  timeout client 35s
-  timeout server 35s
-  timeout check 10s
-`
-
 func (c *Cluster) startBalancer() {
-	config := fmt.Appendf(nil, balancerConfig, c.address)
+	var apiServers []string
 	for _, m := range c.Members {
-		config = fmt.Appendf(config, "  server %s %s check check-ssl verify none\n", m.Name, m.apiAddress)
+		apiServers = append(apiServers, m.apiAddress)
 	}
-	c.balancer = harness.Host().Start(c.t, c.haproxy, "-db", "-f", harness.File(c.t, string(config)))
+	c.balancer = StartBalancer(c.t, c.haproxy, c.address, apiServers)
 }
 
 // StopBalancer kills HAProxy.

@@ -1,0 +1,8 @@
+spec:
+  securityContext: null
+  volumes: [{name: usr, hostPath: {path: /usr}}]
+  containers:
+    - name: kube-controller-manager
+      volumeMounts: [{name: usr, mountPath: /usr, readOnly: true}]
+      startupProbe: null
+      livenessProbe: null

@@ -1,0 +1,65 @@
+#!/bin/bash
+# images.sh PACKAGES INSTALLER DIR: builds into DIR a node's disk for UEFI (disk.img), and a copy of the lab's installer that writes
+# it (installer.iso). It needs a mount namespace of its own, and continues in PACKAGES, which has the tools.
+set -euo pipefail
+if [ $# = 3 ]; then
+  mkdir -p "$3/work"
+  cp -r "$(dirname "$0")"/{images.sh,guest} "$2" "$3/work"
+  mount --bind "$3" "$1/tmp"
+  exec env -i PATH=/usr/sbin:/usr/bin chroot "$1" bash /tmp/work/images.sh
+fi
+cd /tmp/work
+
+# skeleton ROOT: a root with BusyBox, and with all programs and libraries below /usr.
+skeleton() {
+  mkdir -p "$1"/{usr/{bin,lib,lib64},dev,proc,sys,run,tmp,mnt,var/log}
+  ln -s usr/{bin,lib,lib64} "$1"
+  ln -s usr/bin "$1/sbin"
+  ln -s ../run "$1/var/run"
+  cp /usr/bin/busybox "$1/usr/bin"
+}
+
+skeleton guest
+for name in kubeadm kubelet kube-apiserver kube-controller-manager etcd etcdctl containerd containerd-shim-runc-v2 ctr runc qemu-ga resize2fs; do
+  program=$(command -v $name)
+  cp "$program" guest/usr/bin
+  for library in $(ldd "$program" 2>&1 | grep -o '/[^ ]*'); do install -D "$library" "guest/usr/${library##*/../}"; done
+done
+chroot guest /usr/bin/busybox --install -s /usr/bin
+
+# Hashing and unpacking are slow under emulation. So all containers share one tiny image, and mount the guest's /usr.
+skeleton layer
+tar -C layer -cf layer.tar .
+printf '{"os": "linux", "architecture": "amd64", "config": {"Entrypoint": ["/usr/bin/busybox", "sleep", "1000d"], "Env": ["PATH=/usr/bin"]},
+  "rootfs": {"type": "layers", "diff_ids": ["sha256:%.64s"]}}' "$(sha256sum layer.tar)" > config.json
+printf -v tags '"lab.invalid/%s",' pause:1 etcd:3.5.16 kube-{apiserver,controller-manager}:v1.34.3
+echo "[{\"Config\": \"config.json\", \"Layers\": [\"layer.tar\"], \"RepoTags\": [${tags%,}]}]" > manifest.json
+tar -cf guest/image.tar manifest.json config.json layer.tar
+
+skeleton initrd
+mv guest/initrd.sh initrd/init
+declare -A seen
+n=10 # numbered in the order in which they have to be loaded
+for module in $(modprobe -S "$(ls /usr/lib/modules)" -a --show-depends \
+  virtio_{pci,blk,net,console} button evdev crc32c_generic ext4 overlay | grep -o '/.*xz'); do
+  [ -n "${seen[$module]-}" ] || xz -dc < "$module" > "initrd/$n.ko"
+  seen[$module]=1
+  n=$((n + 1))
+done
+(cd initrd && find . | cpio --quiet -o -H newc) > initrd.img
+
+mkdir -p esp/EFI/BOOT
+mv initrd.img guest/grub.cfg esp
+cp /boot/vmlinuz-* esp/vmlinuz
+grub-mkimage -O x86_64-efi -p / -o esp/EFI/BOOT/BOOTX64.EFI part_msdos fat normal linux
+mkfs.vfat -C esp.img $((31 << 10)) > /dev/null
+mcopy -s -i esp.img esp/* ::
+EXT2FS_NO_MTAB_OK=1 mkfs.ext4 -q -b 4096 -N 4096 -J size=8 -d guest root.img "$(($(du -sm guest | cut -f1) + 24))M"
+
+# The image ends with the root file system, which the guest grows to the size of its partition.
+truncate -s 1G ../disk.img
+printf 'start=1MiB, size=31MiB, type=uefi\nstart=32MiB\n' | sfdisk --quiet ../disk.img
+truncate -s 1M ../disk.img
+cat esp.img root.img >> ../disk.img
+xorriso -report_about warning -indev installer.iso -outdev ../installer.iso -map ../disk.img /system.iso -boot_image any replay
+rm -r /tmp/work

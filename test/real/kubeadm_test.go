@@ -1,0 +1,115 @@
+package real
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
+	"k8s.io/apimachinery/pkg/util/wait"
+)
+
+// The subtests share one installation, and each verifies the writes of the earlier ones too.
+func TestKubeadmClusterKeepsEveryAcknowledgedWrite(t *testing.T) {
+	p := installKubeadm(t)
+	p.test(t, "connect", p.connect)
+	p.test(t, "a stopped etcd holds a drain back", p.drainBesideAStoppedEtcd)
+	p.test(t, "drains of all nodes", func(t *testing.T) {
+		nodes := strings.Fields(kubectl(t, "get", "nodes", "-o", "name"))
+		p.writeDuring(t, [3][]string{restart, restart, restart}, func(ctx context.Context) error {
+			var drains errgroup.Group
+			drains.SetLimit(len(nodes) - 1) // the product's own pods need a node
+			for _, node := range nodes {
+				drains.Go(func() error { return drainAndUncordon(ctx, t, node) })
+			}
+			return drains.Wait()
+		})
+	})
+	p.test(t, "rollout", func(t *testing.T) {
+		kubectl(t, "-n", p.namespace, "patch", "vcp", p.name, "--type=merge", "-p", "spec: {memory: 1600Mi}")
+		p.writeDuring(t, [3][]string{restart, restart, restart}, func(ctx context.Context) error { return p.wait(ctx, t, "condition=Progressing=False") })
+		for i := range kubeadmIPs {
+			require.Equal(t, "1600Mi", p.member(t, i).vmi().Spec.Domain.Memory.Guest.String())
+		}
+	})
+	p.test(t, "replace", p.replaceFirstMember)
+}
+
+func (p *kubeadmPlane) connect(t *testing.T) {
+	p.writeDuring(t, [3][]string{}, func(ctx context.Context) error {
+		if err := execute(ctx, t, "kubevirt-redfish", "connect", p.name, "-n", p.namespace, "--target-kubeconfig", p.kubeconfig); err != nil {
+			return err
+		}
+		return p.wait(ctx, t, "condition=EtcdVerified")
+	})
+}
+
+// drainBesideAStoppedEtcd starts its drain while the target cluster still shows the node and the etcd pod as ready.
+func (p *kubeadmPlane) drainBesideAStoppedEtcd(t *testing.T) {
+	const noticeWithin = 25 * time.Second // as the manual says
+	node := p.member(t, 2).vmi().Status.NodeName
+	t.Cleanup(func() { kubectl(t, "uncordon", node) })
+	p.writeDuring(t, [3][]string{}, func(ctx context.Context) error {
+		if _, err := runInGuest(ctx, 0, "chmod -x /usr/bin/etcd; killall -KILL etcd"); err != nil {
+			return err
+		}
+		time.Sleep(noticeWithin)
+		_, refusal := shell.Output(ctx, "kubectl", "drain", node, "--pod-selector", "vcp-cluster", "--delete-emptydir-data", "--timeout", "1m")
+		if refusal == nil {
+			return errors.New("the drain has succeeded")
+		}
+		if !strings.Contains(refusal.Error(), "member kubeadm-0 of kubeadm is") {
+			return refusal
+		}
+		// Until the balancer has dropped the member, checks fail and blame nobody.
+		for _, condition := range []string{"jsonpath={.status.members[0].phase}=Unhealthy", "jsonpath={.status.healthyMembers}=2"} {
+			if err := p.wait(ctx, t, condition); err != nil {
+				return err
+			}
+		}
+		_, err := runInGuest(ctx, 0, "chmod +x /usr/bin/etcd")
+		return err
+	})
+}
+
+// replaceFirstMember follows the guide to recovering a member.
+func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
+	const etcdctl = "etcdctl --endpoints 127.0.0.1:2382 --dial-timeout 30s --command-timeout 30s"
+	name := p.member(t, 0).name
+	p.writeDuring(t, [3][]string{reinstallation}, func(ctx context.Context) error {
+		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "vm/"+name, "-n", p.namespace, "--insecure"); err != nil {
+			return err
+		}
+		if _, err := runInGuest(ctx, 1, fmt.Sprintf("%[1]s member remove $(%[1]s member list | grep %[2]s | cut -d, -f1)", etcdctl, name)); err != nil {
+			return err
+		}
+		if err := execute(ctx, t, "kubectl", "--kubeconfig", p.kubeconfig, "delete", "node", name); err != nil {
+			return err
+		}
+		both, ctx := errgroup.WithContext(ctx)
+		both.Go(func() error { return p.replace(ctx, t, name) })
+		both.Go(func() error { return runKubeadm(ctx, t, 0, "join") })
+		return both.Wait()
+	})
+	members, err := runInGuest(t.Context(), 0, etcdctl+" member list")
+	require.NoError(t, err)
+	require.Regexp(t, `^(\w+, started, kubeadm-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
+}
+
+// replace repeats the command after one refusal that the guide describes: the balancer may send a check to the API server
+// that is shutting down, and the other members are then unknown for a while.
+func (p *kubeadmPlane) replace(ctx context.Context, t *testing.T, member string) error {
+	return wait.PollUntilContextCancel(ctx, 5*time.Second, true, func(ctx context.Context) (bool, error) {
+		out, err := shell.Output(ctx, "kubevirt-redfish", "replace", member, "-n", p.namespace, "--left-etcd", "--yes", "--iso", p.installer, "--insecure")
+		if err != nil && strings.Contains(err.Error(), "other members must be healthy") {
+			t.Log(err)
+			return false, nil
+		}
+		t.Log(out)
+		return true, err
+	})
+}
