@@ -107,8 +107,8 @@ var startBackends = sync.OnceValue(func() (err error) {
 	return nil
 })
 
-// startSimulator starts a simulator with millisecond delays. It runs until the process exits.
-func startSimulator(ctx context.Context, gates bool) (*backend, error) {
+// startSimulator starts a simulator with millisecond delays. It runs until ctx ends.
+func startSimulator(ctx context.Context, gates bool, faults ...sim.Rule) (*backend, error) {
 	delays := sim.Delays{Schedule: time.Millisecond, Launch: time.Millisecond, Import: time.Millisecond, Hotplug: 10 * time.Millisecond, BackOff: 4 * time.Second,
 		Boot: time.Millisecond, Agent: time.Millisecond, Shutdown: 10 * time.Millisecond}
 	server, err := sim.Start(ctx, sim.Options{
@@ -117,6 +117,9 @@ func startSimulator(ctx context.Context, gates bool) (*backend, error) {
 	})
 	if err != nil {
 		return nil, fmt.Errorf("simulator: %w", err)
+	}
+	for _, fault := range faults {
+		server.Faults().Add(fault)
 	}
 	b := &backend{
 		name: simulator, ephemeral: true, admin: server.RESTConfig(),

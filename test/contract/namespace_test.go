@@ -6,18 +6,9 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/dynamic/dynamicinformer"
-	clientcache "k8s.io/client-go/tools/cache"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // kind identifies an API resource.
@@ -62,6 +53,7 @@ type testNS struct {
 	*watchCache
 	name          string
 	singleBackend bool // its rows do not count as shared
+	isRechecking  bool // a watch event has woken a wait
 }
 
 // newNamespace creates a namespace for the duration of a test.
@@ -148,121 +140,4 @@ func (s *testNS) deleteOnCleanup(path string) {
 func (s *testNS) normalize(resp response, name string) string {
 	text := strings.NewReplacer(`"`+name+`"`, `"NAME"`, "("+name+")", "(NAME)", s.name, "NAMESPACE").Replace(resp.String())
 	return conflictPrefix.ReplaceAllString(text, "$1: ")
-}
-
-// eventually waits until got returns want. It checks again whenever a cached object changes.
-func (s *testNS) eventually(description, want string, got func() string) {
-	s.Helper()
-	timer := time.NewTimer(harness.Timeout)
-	defer timer.Stop()
-	for {
-		changed := s.changed()
-		last := got()
-		if last == want {
-			return
-		}
-		select {
-		case <-changed:
-		case <-timer.C:
-			require.Equal(s, want, last, description)
-		}
-	}
-}
-
-// consistently waits until got returns want, and then requires that for the backend's quiet period.
-func (s *testNS) consistently(description, want string, got func() string) {
-	s.Helper()
-	s.eventually(description, want, got)
-	timer := time.NewTimer(s.quietPeriod)
-	defer timer.Stop()
-	for done := false; !done; {
-		changed := s.changed()
-		require.Equal(s, want, got(), description)
-		select {
-		case <-changed:
-		case <-timer.C:
-			done = true
-		}
-	}
-}
-
-// waitDeleted waits until the objects of these kinds with this name no longer exist. A live read confirms each
-// deletion, because a lagging cache may not have seen the object yet.
-func (s *testNS) waitDeleted(name string, kinds ...kind) {
-	s.Helper()
-	for _, k := range kinds {
-		s.eventually(k.plural+"/"+name+" is deleted", "", func() string {
-			if uid := s.cached(k, name).uid(); uid != "" {
-				return uid
-			}
-			return s.get(k, name).uid()
-		})
-	}
-}
-
-// watchCache caches a namespace's objects, because polling would overload the backend.
-type watchCache struct {
-	factory dynamicinformer.DynamicSharedInformerFactory
-	ctx     context.Context //nolint:containedctx // the watches outlive individual rows
-	once    map[kind]*sync.Once
-	ns      string
-
-	mu       sync.Mutex
-	changeCh chan struct{} // closed at the next change
-}
-
-func newWatchCache(t *testing.T, b *backend, namespace string) *watchCache {
-	t.Helper()
-	c, err := dynamic.NewForConfig(b.admin)
-	require.NoError(t, err)
-	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
-	m := &watchCache{ns: namespace, ctx: ctx, changeCh: make(chan struct{}), once: map[kind]*sync.Once{}}
-	m.factory = dynamicinformer.NewFilteredDynamicSharedInformerFactory(c, 0, namespace, nil)
-	for _, k := range []kind{vms, vmis, dataVolumes, pvcs, pods, configMaps, secrets, events, pdbs, migrations, snapshots, restores, clones} {
-		m.once[k] = &sync.Once{}
-	}
-	t.Cleanup(func() { cancel(); m.factory.Shutdown() })
-	return m
-}
-
-// cached returns an object from the cache, or nil. The first call for a kind starts its watch.
-func (m *watchCache) cached(k kind, name string) object {
-	informer := m.factory.ForResource(schema.GroupVersionResource{Group: k.group, Version: k.version, Resource: k.plural}).Informer()
-	m.once[k].Do(func() {
-		_, _ = informer.AddEventHandler(clientcache.ResourceEventHandlerFuncs{ // fails only after shutdown
-			AddFunc: func(any) { m.notify() }, UpdateFunc: func(any, any) { m.notify() }, DeleteFunc: func(any) { m.notify() },
-		})
-		m.factory.Start(m.ctx.Done())
-		clientcache.WaitForCacheSync(m.ctx.Done(), informer.HasSynced)
-	})
-	found, ok, _ := informer.GetStore().GetByKey(m.ns + "/" + name) // an in-memory store cannot fail
-	if !ok {
-		return nil
-	}
-	return found.(*unstructured.Unstructured).Object
-}
-
-// cachedList returns all cached objects of a kind.
-func (m *watchCache) cachedList(k kind) []object {
-	m.cached(k, "")
-	var out []object
-	informer := m.factory.ForResource(schema.GroupVersionResource{Group: k.group, Version: k.version, Resource: k.plural}).Informer()
-	for _, o := range informer.GetStore().List() {
-		out = append(out, o.(*unstructured.Unstructured).Object)
-	}
-	return out
-}
-
-func (m *watchCache) notify() {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	close(m.changeCh)
-	m.changeCh = make(chan struct{})
-}
-
-// changed returns a channel that is closed on the next change of any cached object.
-func (m *watchCache) changed() <-chan struct{} {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.changeCh
 }
