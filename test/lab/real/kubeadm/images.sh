@@ -5,10 +5,10 @@ set -euo pipefail
 if [ $# = 3 ]; then
   mkdir -p "$3/work"
   cp -r "$(dirname "$0")"/{images.sh,guest} "$2" "$3/work"
-  mount --bind "$3" "$1/tmp"
-  exec env -i PATH=/usr/sbin:/usr/bin chroot "$1" bash /tmp/work/images.sh
+  mount --bind "$3" "$1/run"
+  exec env -i PATH=/usr/sbin:/usr/bin chroot "$1" bash /run/work/images.sh
 fi
-cd /tmp/work
+cd "$(dirname "$0")"
 
 # skeleton ROOT: a root with BusyBox, and with all programs and libraries below /usr.
 skeleton() {
@@ -62,4 +62,4 @@ printf 'start=1MiB, size=31MiB, type=uefi\nstart=32MiB\n' | sfdisk --quiet ../di
 truncate -s 1M ../disk.img
 cat esp.img root.img >> ../disk.img
 xorriso -report_about warning -indev installer.iso -outdev ../installer.iso -map ../disk.img /system.iso -boot_image any replay
-rm -r /tmp/work
+rm -r ../work
