@@ -145,7 +145,7 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	var secret corev1.Secret
 	if p.err = r.readSecret(ctx, group, &secret); p.err == nil {
 		p.secretVersion = secret.ResourceVersion
-		p.state, p.err = query(ctx, &secret)
+		p.state, p.err = query(ctx, &secret, attemptsFor(group))
 	}
 	p.time = r.now()
 	// A failed poll forgets the sightings: a renewal at some time during an outage does not show that its writer is alive now.
@@ -177,17 +177,6 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 	default:
 		return nil
 	}
-}
-
-// KubeconfigKey is the key of the kubeconfig in its Secret.
-const KubeconfigKey = "kubeconfig"
-
-func query(ctx context.Context, secret *corev1.Secret) (*snapshot, error) {
-	cluster, err := connect(secret.Data[KubeconfigKey])
-	if err != nil {
-		return nil, fmt.Errorf("invalid target kubeconfig Secret %s: %w", secret.Name, err)
-	}
-	return cluster.readState(ctx)
 }
 
 // storeVerdict writes a changed verdict. A failed write is retried by the next poll, without backoff.

@@ -15,7 +15,7 @@ import (
 const (
 	// pollsPerNamespace bounds the connections, memory and API calls that one tenant's targets can take.
 	pollsPerNamespace = 16
-	// pollTimeout ends a poll that the hosting cluster holds up. The target cluster has only queryTimeout.
+	// pollTimeout ends a poll that the hosting cluster holds up. The target cluster has only queryTimeout for each attempt.
 	pollTimeout = time.Minute
 	retryAfter  = 10 * time.Second
 )

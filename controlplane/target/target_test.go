@@ -43,8 +43,13 @@ func (rs responses) with(name, body string) responses {
 // serve starts a target that answers with the current value of rs, and returns a kubeconfig for it.
 func serve(t testing.TB, rs *responses) []byte {
 	t.Helper()
+	return serveFunc(t, func(r *http.Request) string { return rs.to(r) })
+}
+
+func serveFunc(t testing.TB, respond func(*http.Request) string) []byte {
+	t.Helper()
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch body := rs.to(r); {
+		switch body := respond(r); {
 		case r.Header.Get("Authorization") != "Bearer s3cret", body == "":
 			http.Error(w, "s3cret", http.StatusNotFound)
 		case body[0] == '!':

@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
-	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // The subtests share one installation, and each verifies the writes of the earlier ones too.
@@ -91,25 +90,13 @@ func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
 			return err
 		}
 		both, ctx := errgroup.WithContext(ctx)
-		both.Go(func() error { return p.replace(ctx, t, name) })
+		both.Go(func() error {
+			return execute(ctx, t, "kubevirt-redfish", "replace", name, "-n", p.namespace, "--left-etcd", "--yes", "--iso", p.installer, "--insecure")
+		})
 		both.Go(func() error { return runKubeadm(ctx, t, 0, "join") })
 		return both.Wait()
 	})
 	members, err := runInGuest(t.Context(), 0, etcdctl+" member list")
 	require.NoError(t, err)
 	require.Regexp(t, `^(\w+, started, kubeadm-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
-}
-
-// replace repeats the command after one refusal that the guide describes: the balancer may send a check to the API server
-// that is shutting down, and the other members are then unknown for a while.
-func (p *kubeadmPlane) replace(ctx context.Context, t *testing.T, member string) error {
-	return wait.PollUntilContextCancel(ctx, 5*time.Second, true, func(ctx context.Context) (bool, error) {
-		out, err := shell.Output(ctx, "kubevirt-redfish", "replace", member, "-n", p.namespace, "--left-etcd", "--yes", "--iso", p.installer, "--insecure")
-		if err != nil && strings.Contains(err.Error(), "other members must be healthy") {
-			t.Log(err)
-			return false, nil
-		}
-		t.Log(out)
-		return true, err
-	})
 }
