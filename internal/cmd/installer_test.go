@@ -20,7 +20,7 @@ func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 		boot + "vm/a":                                  "all must be",
 		boot + "-l a":                                  "mutually exclusive",
 		"eject --selector=":                            "--selector is empty",
-		"eject vm/":                                    "or vm/NAME",
+		"eject vm/":                                    "must be vm/NAME",
 		"eject vm/a --member a":                        "only to a control plane",
 		"console vm/a vm/b":                            "requires one system",
 		"list a":                                       "unexpected argument",

@@ -177,7 +177,12 @@ func TestCommandsRecognizeTheSimulator(t *testing.T) {
 	_, cluster := startServer(t)
 	f, flag := cmdutil.Factory{Env: noEnv}, kubeconfigFlag(t, cluster)
 	require.Regexp(t, "^Passed +simulator: .*\nPassed +kubevirt: .*\nPassed +cdi: .*\n$", requireLine(t, f, "doctor --strict"+flag, cmdutil.ExitOK))
-	require.Contains(t, requireLine(t, f, "list"+flag, cmdutil.ExitFailure), "the simulator has no installation")
+	require.Contains(t, requireLine(t, f, "list"+flag, cmdutil.ExitFailure), "export lines")
+	for _, line := range []string{"power status prod", "snippets abi prod"} {
+		out := requireLine(t, f, line+" -n cp1"+flag, cmdutil.ExitFailure)
+		require.Contains(t, out, "the simulator has no controller")
+		require.NotContains(t, out, "install KubeVirt")
+	}
 }
 
 func TestAKubeconfigOfAnotherClusterGetsAHint(t *testing.T) {

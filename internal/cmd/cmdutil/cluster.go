@@ -8,7 +8,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
@@ -70,7 +72,11 @@ func (c ClusterCommand) run(ctx context.Context, cmd *cobra.Command, connection 
 	if err := connection.checkNamespace(ctx, c.requiredNamespace(cmd, connection)); err != nil {
 		return err
 	}
-	return c.Run(ctx, connection, args)
+	err := c.Run(ctx, connection, args)
+	if meta.IsNoMatchError(err) && install.IsSimulator(ctx, connection.Client) {
+		return errors.New("the simulator has no controller or its CRDs; select VMs with vm/NAME or --selector, or use a real cluster")
+	}
+	return err
 }
 
 // StartTrace applies -v. Call it before the command runs.

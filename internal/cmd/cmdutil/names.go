@@ -24,18 +24,23 @@ var (
 
 // Name returns the NAME of NAME or TYPE/NAME.
 func (r ResourceType) Name(arg string) (string, error) {
-	prefix, name, typed := strings.Cut(arg, "/")
+	_, name, typed := strings.Cut(arg, "/")
 	if !typed {
 		return arg, nil
 	}
-	prefix = strings.TrimSuffix(strings.ToLower(prefix), "."+v1alpha1.GroupVersion.Group)
-	if slices.Contains(VMType, prefix) && !slices.Contains(r, prefix) {
+	if VMType.isTypeOf(arg) && !r.isTypeOf(arg) {
 		return "", fmt.Errorf("%q must be NAME or %s/NAME; for a VM, see the commands power and list", arg, r[0])
 	}
-	if !slices.Contains(r, prefix) || name == "" || strings.Contains(name, "/") {
+	if !r.isTypeOf(arg) || name == "" || strings.Contains(name, "/") {
 		return "", fmt.Errorf("%q must be NAME or %s/NAME", arg, r[0])
 	}
 	return name, nil
+}
+
+// isTypeOf reports whether arg begins with one of the resource's names and a slash.
+func (r ResourceType) isTypeOf(arg string) bool {
+	prefix, _, typed := strings.Cut(strings.ToLower(arg), "/")
+	return typed && slices.Contains(r, strings.TrimSuffix(prefix, "."+v1alpha1.GroupVersion.Group))
 }
 
 // Accept lets all arguments of a complete cmd be TYPE/NAME. Its Args and RunE get the bare names.

@@ -18,9 +18,14 @@ func AddSelectorFlag(cmd *cobra.Command) {
 // ParseVMs reads -l, or arguments that are all vm/NAME. The selection is not set if there is neither.
 func ParseVMs(cmd *cobra.Command, args []string) (s bmcaccess.Selection, err error) {
 	for _, arg := range args {
-		if name, err := VMType.Name(arg); err == nil && name != arg {
-			s.Names = append(s.Names, name)
+		if !VMType.isTypeOf(arg) {
+			continue
 		}
+		name, err := VMType.Name(arg)
+		if err != nil {
+			return s, fmt.Errorf("%q must be vm/NAME", arg)
+		}
+		s.Names = append(s.Names, name)
 	}
 	if len(s.Names) > 0 && len(s.Names) < len(args) {
 		return s, errors.New("if one argument is vm/NAME, all must be; anything else, such as an image, needs its flag")

@@ -101,7 +101,7 @@ func parseSystem(system, service string) (bmc.Address, error) {
 	case isAddress:
 		return bmc.ParseAddress(system)
 	case service == "" || !bmc.IsSystemID(system):
-		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --url; with a kubeconfig, write vm/NAME")
+		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --bmc-url; for a VM, write vm/NAME")
 	}
 	parsed, err := bmc.ParseService(service)
 	if err != nil {

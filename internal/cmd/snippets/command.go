@@ -77,7 +77,10 @@ func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err er
 	if len(args) == 2 {
 		f.name = args[1]
 	}
-	if len(args) == 0 || len(args) > 2 || !slices.Contains(kinds, args[0]) || f.name == "" && !hasSelector {
+	if len(args) > 0 && !slices.Contains(kinds, args[0]) {
+		return fmt.Errorf("snippets requires one of %s, not %q", strings.Join(kinds, ", "), args[0])
+	}
+	if len(args) == 0 || len(args) > 2 || f.name == "" && !hasSelector {
 		return fmt.Errorf("snippets requires one of %s, and the name of a control plane or --selector", strings.Join(kinds, ", "))
 	}
 	if f.Kind = Kind(args[0]); !hasSelector {

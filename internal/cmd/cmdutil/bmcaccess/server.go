@@ -68,7 +68,8 @@ func (f *Finder) findNamespace(ctx context.Context) (string, error) {
 		return "", fmt.Errorf("%w (see --server-namespace)", err)
 	}
 	if !location.Trusted && install.IsSimulator(ctx, f.reader) {
-		return "", errors.New("the simulator has no installation to find (see --bmc-url and --insecure)")
+		return "", errors.New("the simulator has no installation to find " +
+			"(paste its export lines and leave out --kubeconfig, or add --bmc-url, --username and --insecure)")
 	}
 	if !location.Trusted {
 		return "", fmt.Errorf("no ClusterRoleBinding %s that you may read says where the server is (see --server-namespace)", install.IdentityBinding)

@@ -24,7 +24,7 @@ var ErrNeedsKubernetes = errors.New("needs access to Kubernetes (see --kubeconfi
 var ErrNoSystem = errors.New("not found, or hidden from this login (see kubevirt-redfish list)")
 
 // ErrNoNamespace is returned even if only one VM has the name, because that could be another tenant's.
-var ErrNoNamespace = errors.New("without a kubeconfig, --namespace is required, as in: vm/NAME -n NAMESPACE")
+var ErrNoNamespace = errors.New("with BMC credentials alone, --namespace is required, as in: vm/NAME -n NAMESPACE")
 
 // pageSize keeps a page below [bmc.MaxResponseBytes].
 const pageSize = 500
