@@ -141,15 +141,15 @@ func (r *reconciler) removeVerdicts(ctx context.Context, objects *quorum.Objects
 
 func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	p := &poll{machines: machinesOf(group)}
+	plane := client.ObjectKey{Namespace: group.Namespace, Name: group.Name}
 	start := r.now()
 	var secret corev1.Secret
 	if p.err = r.readSecret(ctx, group, &secret); p.err == nil {
 		p.secretVersion = secret.ResourceVersion
-		p.state, p.err = query(ctx, &secret, attemptsFor(group))
+		p.state, p.err = r.query(ctx, plane, &secret)
 	}
 	p.time = r.now()
 	// A failed poll forgets the sightings: a renewal at some time during an outage does not show that its writer is alive now.
-	plane := client.ObjectKey{Namespace: group.Namespace, Name: group.Name}
 	stored, _ := r.sightings.LoadAndDelete(plane)
 	if p.err == nil {
 		previous, _ := stored.(sightings)

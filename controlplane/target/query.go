@@ -5,7 +5,9 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
@@ -13,31 +15,33 @@ import (
 // KubeconfigKey is the key of the kubeconfig in its Secret.
 const KubeconfigKey = "kubeconfig"
 
+const maxAttempts = 3
+
 // query reads the target's state. Each attempt has a new connection, which a load balancer may send to another API server.
-func query(ctx context.Context, secret *corev1.Secret, attempts int) (state *snapshot, err error) {
+func (r *reconciler) query(ctx context.Context, plane client.ObjectKey, secret *corev1.Secret) (*snapshot, error) {
 	cluster, err := connect(secret.Data[KubeconfigKey])
 	if err != nil {
 		return nil, fmt.Errorf("invalid target kubeconfig Secret %s: %w", secret.Name, err)
 	}
-	for range attempts {
-		if state, err = cluster.readState(ctx); err == nil {
-			break
+	for attempt := 1; ; attempt++ {
+		state, err := cluster.readState(ctx)
+		if err == nil || attempt == maxAttempts || !r.expectsFailure(ctx, plane) {
+			return state, err
 		}
 	}
-	return state, err
 }
 
-const maxAttempts = 3
-
-// attemptsFor allows retries only while a failure is expected: a load balancer takes a while to drop a member that is away, and
-// drains wait for that member anyway. At other times, a failure may be the first sign of a dead etcd and must count at once.
-func attemptsFor(group *quorum.Group) int {
+// expectsFailure reports whether a member is away while others work. A load balancer takes a while to drop that member, and
+// drains wait for it anyway. At other times, a failed query may be the first sign of a dead etcd and must count at once.
+func (r *reconciler) expectsFailure(ctx context.Context, plane client.ObjectKey) bool {
+	objects, err := hosting.Read(ctx, r.client, plane) // again, because the member may have begun to stop during the query
+	if err != nil {
+		return false
+	}
+	group := quorum.Observe(objects, r.now())
 	passesChecks := func(m *quorum.Member) bool { return !m.Ready.IsZero() }
 	isAway := func(m *quorum.Member) bool {
 		return !passesChecks(m) && m.Phase != v1alpha1.MemberLeaving && m.Phase != v1alpha1.MemberMigrating
 	}
-	if group.First(isAway) != nil && group.First(passesChecks) != nil {
-		return maxAttempts
-	}
-	return 1
+	return group.First(isAway) != nil && group.First(passesChecks) != nil
 }

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -38,6 +39,21 @@ func TestAPIServerOfAStoppedMemberDoesNotMakeItsPeersUnknown(t *testing.T) {
 	before := s.verdicts()
 	s.stopFirstMember()
 	s.balance(2)
+	require.Equal(t, before[1:], s.verdicts()[1:])
+}
+
+func TestMemberThatStopsDuringAQueryDoesNotMakeItsPeersUnknown(t *testing.T) {
+	s := newTestEnv(t)
+	before := s.verdicts()
+	var stopped atomic.Bool
+	s.kubeconfig = serveFunc(t, func(r *http.Request) string {
+		if stopped.Swap(true) {
+			return s.target.to(r)
+		}
+		s.stopFirstMember()
+		return "!500[-]shutdown failed"
+	})
+	require.NoError(t, s.client.Update(t.Context(), s.secret()))
 	require.Equal(t, before[1:], s.verdicts()[1:])
 }
 
