@@ -16,3 +16,4 @@ overlay=(-overlay "$out/overlay.json")
 
 CGO_ENABLED=1 CGO_CFLAGS=-O0 go build -C ../programs "${flags[@]}" "${overlay[@]}" -tags netgo,osusergo,libvirt_dlopen tool ./cmd/kubeletapi
 CGO_ENABLED=0 go build -C cdi "${flags[@]}" -tags containers_image_openpgp tool ./cdigen
+install -m 755 "$(go list -C cdi -f '{{.Dir}}' kubevirt.io/containerized-data-importer/cmd/cdi-cloner)/cloner_startup.sh" "$out/usr/bin/cdi-cloner-entrypoint"

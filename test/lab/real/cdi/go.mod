@@ -222,6 +222,7 @@ replace github.com/openshift/library-go => github.com/openshift/library-go v0.0.
 
 tool (
 	kubevirt.io/containerized-data-importer/cmd/cdi-apiserver
+	kubevirt.io/containerized-data-importer/cmd/cdi-cloner
 	kubevirt.io/containerized-data-importer/cmd/cdi-controller
 	kubevirt.io/containerized-data-importer/cmd/cdi-importer
 	kubevirt.io/containerized-data-importer/cmd/cdi-operator
