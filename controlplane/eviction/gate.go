@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 )
 
@@ -73,7 +74,11 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	}
 	drains := quorum.Drains{Hosts: objects.Hosts, Now: g.Now()}
 	d := Decision{Group: quorum.Observe(objects, drains.Now)}
-	if d.Member = d.Group.First(func(m *quorum.Member) bool { return m.Instance == vmi && m.MayVote() }); d.Member == nil {
+	// A member that has left etcd is always free to go, but its PDB does not know that.
+	runsVMI := func(m *quorum.Member) bool {
+		return m.Instance == vmi && (m.MayVote() || m.Phase == v1alpha1.MemberLeaving)
+	}
+	if d.Member = d.Group.First(runsVMI); d.Member == nil {
 		return d, nil
 	}
 	var node corev1.Node // a drain's first eviction can arrive before its cordon is in the cache

@@ -156,6 +156,17 @@ func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
 	require.False(t, c.hasPod("prod-0"))
 }
 
+func TestDrainBypassesThePDBForAMemberThatHasLeftEtcd(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Replicas, o.Hosts["host-2"].Spec.Unschedulable = 1, true
+	o.Machines[2].Annotations = map[string]string{markers.LeftEtcd: "true"}
+	o.Instances[0].Status.Conditions, o.Launchers[0].Status.Conditions = nil, nil // that keeps the member from being deleted
+	c := newCluster(t, o)
+	require.Empty(t, c.review("cp1/prod-2", "{}"))
+	require.False(t, c.hasPod("prod-2"))
+	require.NotEmpty(t, c.review("cp1/prod-1", "{}"))
+}
+
 func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 	planes := []*quorum.Objects{fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2")}
 	for _, o := range planes {
@@ -169,7 +180,8 @@ func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "prod-2 of prod is unhealthy")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 	require.Equal(t, "Warning EvictionOverridden override by admin until 2026-01-01T03:00:00Z: kernel update; "+
-		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected; check that the guest has booted and runs qemu-guest-agent", <-c.recorder.Events)
+		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected; "+
+		"if the guest hangs, restart it with `kubevirt-redfish rolling-restart prod --member prod-2 -n cp1`, and otherwise check that the guest has booted and runs qemu-guest-agent", <-c.recorder.Events)
 	c.now = c.now.Add(time.Hour)
 	require.Contains(t, c.review("cp1/prod-0", "{}"), "prod-2 of prod is unhealthy")
 }
