@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
 )
 
@@ -19,6 +20,8 @@ type Capabilities struct {
 	EmptyTray bool
 	// PersistentEFI keeps EFI boot entries across restarts.
 	PersistentEFI bool
+	// QualifiedNetworks names each NetworkAttachmentDefinition with its namespace. Harvester looks for any other in "default".
+	QualifiedNetworks bool
 }
 
 // CapabilitiesOf detects a cluster's capabilities. Both feature gates default to on since KubeVirt 1.9
@@ -34,9 +37,10 @@ func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Ca
 		return slices.Contains(listed, gate) || beta && !slices.Contains(disabled, gate)
 	}
 	return Capabilities{
-		RebootPolicy:  enabled("RebootPolicy"),
-		EmptyTray:     enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
-		PersistentEFI: StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
+		RebootPolicy:      enabled("RebootPolicy"),
+		EmptyTray:         enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
+		PersistentEFI:     StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
+		QualifiedNetworks: harvester.IsInstalled(classes),
 	}
 }
 

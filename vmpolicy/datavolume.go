@@ -18,8 +18,8 @@ const RootDisk = "root"
 // DefaultAccessMode rules out live migration, which stalls etcd and needs a spare node.
 const DefaultAccessMode = corev1.ReadWriteOnce
 
-// DataVolumes returns a member's blank disks: root, spec.dataDisks, and then the other disks of an adopted member. They
-// have no owner, so that garbage collection can never delete etcd's data.
+// DataVolumes returns a member's disks: root, spec.dataDisks, and then the other disks of an adopted member. All but the
+// first are blank. They have no owner, so that garbage collection can never delete etcd's data.
 func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdiv1.DataVolume) {
 	member := NameOf(plane, index)
 	var volumes []v1alpha1.MemberVolume
@@ -37,7 +37,28 @@ func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdi
 		volume.Labels[markers.Member] = member
 		all = append(all, volume)
 	}
+	setSource(&all[0].Spec, plane)
 	return all
+}
+
+// setSource gives the root disk's image, if there is one, to a blank DataVolume.
+func setSource(spec *cdiv1.DataVolumeSpec, plane *v1alpha1.VirtualizedControlPlane) {
+	if ref := plane.Spec.RootDisk.SourceRef; ref != nil {
+		spec.Source = nil
+		spec.SourceRef = &cdiv1.DataVolumeSourceRef{Kind: cdiv1.DataVolumeDataSource, Namespace: new(cmp.Or(ref.Namespace, plane.Namespace)), Name: ref.Name}
+		return
+	}
+	source := plane.Spec.RootDisk.Source.DeepCopy()
+	if source == nil {
+		return
+	}
+	spec.Source = &cdiv1.DataVolumeSource{HTTP: source.HTTP, Registry: source.Registry, S3: source.S3, GCS: source.GCS}
+	if pvc := source.PVC; pvc != nil {
+		spec.Source.PVC = &cdiv1.DataVolumeSourcePVC{Namespace: cmp.Or(pvc.Namespace, plane.Namespace), Name: pvc.Name}
+	}
+	if snapshot := source.Snapshot; snapshot != nil {
+		spec.Source.Snapshot = &cdiv1.DataVolumeSourceSnapshot{Namespace: cmp.Or(snapshot.Namespace, plane.Namespace), Name: snapshot.Name}
+	}
 }
 
 func storageOf(d v1alpha1.Disk) *cdiv1.StorageSpec {

@@ -86,6 +86,7 @@ func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 		return nil
 	}
 	next.Machine["metadata"].(object)["annotations"] = object{markers.Applied: want.Annotations[markers.Applied]}
+	spellNetworks(next.Machine, want, have)
 	var p patch
 	p.mergeObject("", last.Machine, next.Machine, decode[object](toJSON(have)))
 	if last.Firmware != "" && last.Firmware != next.Firmware {
@@ -143,7 +144,7 @@ func (p *patch) mergeObject(path string, last, want, have object) {
 // unions lists mutually exclusive fields.
 var unions = [][]string{
 	{"guestAgentPing", "exec", "httpGet", "tcpSocket"}, {"bridge", "masquerade", "sriov", "binding", "passtBinding"}, {"pod", "multus"}, {"disk", "lun", "cdrom"},
-	{"dataVolume", "persistentVolumeClaim"},
+	{"dataVolume", "persistentVolumeClaim"}, {"cloudInitNoCloud", "cloudInitConfigDrive"},
 }
 
 // excludes reports whether o sets a field of key's union.

@@ -75,15 +75,6 @@ func bindingName(nic kubevirtv1.Interface) string {
 	return strings.Join(slices.Sorted(maps.Keys(decode[object](toJSON(nic.InterfaceBindingMethod)))), ",")
 }
 
-func attachmentName(vm *kubevirtv1.VirtualMachine, network string) string {
-	for _, n := range vm.Spec.Template.Spec.Networks {
-		if n.Name == network && n.Multus != nil {
-			return strings.TrimPrefix(n.Multus.NetworkName, vm.Namespace+"/")
-		}
-	}
-	return "pod network"
-}
-
 // diskClaim returns the name of the PersistentVolumeClaim behind a disk, or "" if it has none or is a CD-ROM.
 func diskClaim(spec *kubevirtv1.VirtualMachineInstanceSpec, disk kubevirtv1.Disk) string {
 	for _, v := range spec.Volumes {

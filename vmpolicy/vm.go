@@ -63,6 +63,9 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},
 	}
 	recordApplied(vm)
+	if caps.QualifiedNetworks { // outside the revision, because both spellings mean the same
+		qualifyNetworks(vm)
+	}
 	if !optsOutOfDescheduler(&template.ObjectMeta) { // one of the Defaults, so it must stay out of the revision
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, preferNoEviction, "true")
 	}
@@ -108,6 +111,7 @@ func (b builder) template() *kubevirtv1.VirtualMachineInstanceTemplateSpec {
 	}
 	b.setFirmware(&spec.Domain)
 	b.addDisks(&spec)
+	b.addUserData(&spec)
 	b.addNetworks(&spec)
 	b.setPlacement(&spec)
 	return &kubevirtv1.VirtualMachineInstanceTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{ClusterLabel: b.plane.Name}}, Spec: spec}

@@ -24,25 +24,30 @@ func boundClaim(name string, affinity *corev1.VolumeNodeAffinity) []client.Objec
 	}
 }
 
-func TestVolumesAreReadOnlyForVMsWithAnISO(t *testing.T) {
+func TestVolumesAreReadOnlyIfAVMHasAnISOOrLacksANode(t *testing.T) {
 	local := &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{}}
 	for name, c := range map[string]struct {
-		iso    string
-		err    error
-		pinned []string
-		gets   int
+		iso       string
+		isPending bool
+		err       error
+		pinned    []string
+		gets      int
 	}{
 		"empty drive":  {},
-		"local ISO":    {iso: "local", pinned: []string{"local", "prod-0-root"}, gets: 2},
-		"shared ISO":   {iso: "shared", pinned: []string{"prod-0-root"}, gets: 2},
-		"no claim yet": {iso: "absent", pinned: []string{"prod-0-root"}, gets: 1},
-		"invalid name": {iso: "a/b", pinned: []string{"prod-0-root"}, gets: 1},
+		"local ISO":    {iso: "local", pinned: []string{"local", "prod-0-root", "prod-1-root"}, gets: 3},
+		"shared ISO":   {iso: "shared", pinned: []string{"prod-0-root", "prod-1-root"}, gets: 3},
+		"no claim yet": {iso: "absent", pinned: []string{"prod-0-root", "prod-1-root"}, gets: 2},
+		"invalid name": {iso: "a/b", pinned: []string{"prod-0-root", "prod-1-root"}, gets: 2},
+		"no node":      {isPending: true, pinned: []string{"prod-0-root", "prod-1-root"}, gets: 2},
 		"forbidden":    {iso: "local", err: errForbidden},
 	} {
 		o, gets := fixture.ControlPlane(prod.Namespace), 0
 		if spec := &o.Machines[0].Spec.Template.Spec; c.iso != "" {
 			spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, kubevirtv1.Disk{Name: "iso", DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{}}})
 			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: "iso", VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: c.iso}}})
+		}
+		if c.isPending {
+			o.Instances[0].Status.NodeName = ""
 		}
 		o.Claims = nil
 		reader := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(fixture.Namespaced(o)...).

@@ -89,7 +89,7 @@ func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quo
 	if err := readClaims(ctx, r, o); err != nil {
 		return nil, err
 	}
-	return o, readPinnedClaims(ctx, r, o)
+	return o, readVolumeAffinity(ctx, r, o)
 }
 
 func listNamespaced(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
@@ -117,8 +117,8 @@ func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alp
 	return planes.Items, nil
 }
 
-// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, VMIs and
-// pods twice if one lacks the label, and gets the claims and volumes of VMs with an ISO.
+// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, and VMIs and
+// pods twice if one lacks the label.
 // Without the CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
 	hosts, err := Hosts(ctx, r)
@@ -134,6 +134,9 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := listVolumeAffinity(ctx, r, byKey); err != nil {
+		return nil, nil, err
+	}
 	leases, err := readFreshness(ctx, r)
 	if err != nil {
 		return nil, nil, err
@@ -142,9 +145,6 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	for key, o := range byKey {
 		o.VerdictsExpire = leases.expiry(key)
 		o.OutOfScope = leases.excludes(key.Namespace)
-		if err := readPinnedClaims(ctx, r, o); err != nil {
-			return nil, nil, err
-		}
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}

@@ -3,7 +3,6 @@ package maintenance
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -26,7 +25,7 @@ func (r *memberMover) evictLeaving(ctx context.Context, drains quorum.Drains) (e
 			message := "evicted " + m.Name + " for the drain of " + m.Host
 			hosting.RecordEvent(r.recorder, m.VMI, corev1.Event{Type: corev1.EventTypeNormal, Reason: "EvictMember", Message: message})
 		case !apierrors.IsTooManyRequests(failure):
-			err = errors.Join(err, fmt.Errorf("failed to evict %s/%s: %w", g.Namespace, m.Name, failure))
+			err = errors.Join(err, r.reportFailure(ctx, m, "failed to evict "+m.Name+" for the drain of "+m.Host, failure))
 		}
 	}
 	return err

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
@@ -18,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
@@ -70,7 +73,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 // readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
 	hosts, err := hosting.Hosts(ctx, r.Client)
-	if err != nil || len(closedNodes(hosts)) == 0 {
+	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), nodedrain.Closed) {
 		return quorum.Drains{}, err
 	}
 	var pods corev1.PodList
@@ -92,13 +95,25 @@ func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.
 		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
 	})
 	if err != nil {
-		return fmt.Errorf("failed to add tolerations to pod %s/%s: %w", m.Pod.Namespace, m.Pod.Name, err)
+		return r.reportFailure(ctx, m, "failed to let "+m.Name+" start on a cordoned node, so uncordon one until it runs", err)
 	}
 	event.Type = corev1.EventTypeWarning
 	event.Message += ", so " + m.Name + " may start on a cordoned node; it is evicted again when that node's drain can continue"
 	hosting.RecordEvent(r.recorder, m.VMI, event)
 	r.logger.Warn("blocked drain", "namespace", m.Pod.Namespace, "member", m.Name, "message", event.Message)
 	return nil
+}
+
+// reportFailure returns the error, and leaves it on the member's VM for the control plane's status. The next round repeats
+// a request that only had a conflict.
+func (r *memberMover) reportFailure(ctx context.Context, m *quorum.Member, what string, cause error) error {
+	err := fmt.Errorf("in namespace %s, %s: %w", m.Pod.Namespace, what, cause)
+	if m.VM == nil || apierrors.IsConflict(cause) || failedmove.Of(m.VM, m.Pod) != "" {
+		return err
+	}
+	message := what + ": " + cause.Error()
+	hosting.RecordEvent(r.recorder, m.VMI, corev1.Event{Type: corev1.EventTypeWarning, Reason: "MoveFailed", Message: message})
+	return errors.Join(err, hosting.Annotate(ctx, r.Client, m.VM, map[string]string{failedmove.Annotation: failedmove.Encode(m.Pod, message)}))
 }
 
 // memberToPlace returns a pending member that waits for a drain which cannot finish, and the start of an Event about
@@ -126,16 +141,6 @@ func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
 	return nil, corev1.Event{}
 }
 
-func closedNodes(hosts quorum.Hosts) (names []string) {
-	for name, node := range hosts {
-		if nodedrain.Closed(node) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names
-}
-
 // closedNodesFor returns the nodes on which only a drain keeps the member from starting. There are none for a member
 // that the controller has already helped, or may not help.
 func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []string {
@@ -143,7 +148,7 @@ func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []str
 	if !isWaiting || !g.Guarded || g.OutOfScope {
 		return nil
 	}
-	return slices.DeleteFunc(closedNodes(hosts), func(name string) bool {
+	return slices.DeleteFunc(hosts.AwaitedNodes(g, m), func(name string) bool {
 		return !quorum.Hosts{name: nodedrain.Reopened(hosts[name])}.Spare(g, m)
 	})
 }

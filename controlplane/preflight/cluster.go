@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -29,7 +30,7 @@ type cluster struct {
 
 	nodes []corev1.Node
 	// requested sums pod requests by node and control plane. Non-member pods use the zero key.
-	requested map[string]map[client.ObjectKey]amounts
+	requested map[string]map[client.ObjectKey]quota.Amounts
 	classes   []storagev1.StorageClass
 	profiles  map[string][]cdiv1.ClaimPropertySet
 	// volumeAffinity samples one PV's node affinity per storage class.
@@ -59,7 +60,7 @@ func (all addressOwners) names() (names []string) {
 // readPlatform reads only KubeVirt, CDI and the storage classes. The lister holds the error.
 func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister) {
 	c := &cluster{
-		unread: map[kind]string{}, requested: map[string]map[client.ObjectKey]amounts{}, profiles: map[string][]cdiv1.ClaimPropertySet{},
+		unread: map[kind]string{}, requested: map[string]map[client.ObjectKey]quota.Amounts{}, profiles: map[string][]cdiv1.ClaimPropertySet{},
 		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string]addressOwners{},
 	}
 	l := &lister{reader: reader, unread: c.unread}
@@ -86,7 +87,7 @@ func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 func (c *cluster) addNode(n *corev1.Node) {
 	n.ManagedFields, n.Annotations, n.Status.Images = nil, nil, nil
 	c.nodes = append(c.nodes, *n)
-	c.requested[n.Name] = map[client.ObjectKey]amounts{}
+	c.requested[n.Name] = map[client.ObjectKey]quota.Amounts{}
 	for _, a := range n.Status.Addresses {
 		c.addAddresses("Node", n, a.Address)
 	}
@@ -101,7 +102,7 @@ func (c *cluster) addPod(p *corev1.Pod) {
 	if labels.SelectorFromSet(vmpolicy.LauncherLabels(p.Labels[vmpolicy.ClusterLabel])).Matches(labels.Set(p.Labels)) {
 		plane = hosting.KeyOf(p)
 	}
-	node[plane] = node[plane].plus(1, podResources(p).requests).plus(1, amounts{corev1.ResourcePods: 1})
+	node[plane] = node[plane].Plus(1, podResources(p).requests).Plus(1, quota.Amounts{corev1.ResourcePods: 1})
 }
 
 func finished(p *corev1.Pod) bool {

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 func (f *Facts) checkLimitRanges() (r Report) {
@@ -38,7 +40,7 @@ func (f *Facts) subjects(limitType corev1.LimitType) map[string]resources {
 	case corev1.LimitTypePersistentVolumeClaim:
 		for _, d := range f.disks() {
 			if d.missing > 0 {
-				subjects["disk "+d.Name] = resources{requests: amounts{corev1.ResourceStorage: f.pvcSize(d)}}
+				subjects["disk "+d.Name] = resources{requests: quota.Amounts{corev1.ResourceStorage: f.pvcSize(d)}}
 			}
 		}
 	}
@@ -46,16 +48,16 @@ func (f *Facts) subjects(limitType corev1.LimitType) map[string]resources {
 }
 
 func (n resources) violations(item corev1.LimitRangeItem) (found []string) {
-	minimum, maximum, defaults := amountsOf(item.Min), amountsOf(item.Max), amountsOf(item.Default)
-	for _, name := range n.requests.names() {
+	minimum, maximum, defaults := quota.Of(item.Min), quota.Of(item.Max), quota.Of(item.Default)
+	for _, name := range n.requests.Names() {
 		request, limit, ratio := n.requests[name], cmp.Or(n.limits[name], defaults[name]), item.MaxLimitRequestRatio[name]
-		switch higher := (amounts{name: max(request, limit)}); {
+		switch higher := (quota.Amounts{name: max(request, limit)}); {
 		case request < minimum[name]:
-			found = append(found, fmt.Sprintf("%s %s is below the minimum %s", name, n.requests.format(name), minimum.format(name)))
+			found = append(found, fmt.Sprintf("%s %s is below the minimum %s", name, n.requests.Format(name), minimum.Format(name)))
 		case maximum[name] > 0 && higher[name] > maximum[name]:
-			found = append(found, fmt.Sprintf("%s %s is above the maximum %s", name, higher.format(name), maximum.format(name)))
+			found = append(found, fmt.Sprintf("%s %s is above the maximum %s", name, higher.Format(name), maximum.Format(name)))
 		case n.limits[name] == 0 && limit > 0 && request > limit:
-			found = append(found, fmt.Sprintf("%s %s is above the default limit %s", name, n.requests.format(name), defaults.format(name)))
+			found = append(found, fmt.Sprintf("%s %s is above the default limit %s", name, n.requests.Format(name), defaults.Format(name)))
 		case !ratio.IsZero() && (limit == 0 || float64(limit) > float64(request)*ratio.AsApproximateFloat64()):
 			found = append(found, fmt.Sprintf("%s has no limit within %s times its request", name, &ratio))
 		}

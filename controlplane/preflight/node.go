@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // capacity describes the nodes that can run members.
@@ -42,7 +43,7 @@ func (f *Facts) checkNodes() Report {
 	c, need, placement := f.capacity(), f.launcher().requests, f.plane.Spec.Placement
 	have, want := len(c.domains), len(f.members)
 	summary := fmt.Sprintf("Including overhead, a member requests %s CPU and %s of memory: %s.",
-		need.format(cpu), need.format(memory), cmp.Or(joinTruncated(append(c.headroom, c.rejections...)), "no nodes found"))
+		need.Format(cpu), need.Format(memory), cmp.Or(joinTruncated(append(c.headroom, c.rejections...)), "no nodes found"))
 	const fix = "add a node, free up resources, or change spec.cpu, spec.memory or spec.placement"
 	switch {
 	case have > want:
@@ -58,14 +59,14 @@ func (f *Facts) checkNodes() Report {
 
 func (f *Facts) capacity() capacity {
 	c := capacity{domains: map[string]bool{}}
-	need := f.launcher().requests.plus(1, amounts{corev1.ResourcePods: 1})
+	need := f.launcher().requests.Plus(1, quota.Amounts{corev1.ResourcePods: 1})
 	maps.DeleteFunc(need, func(_ corev1.ResourceName, n int64) bool { return n <= 0 })
 	disks := f.volumes()
 	for i := range f.cluster.nodes {
 		node := &f.cluster.nodes[i]
 		free := f.free(node)
 		reason := cmp.Or(f.mismatchReason(node), f.unschedulableReason(node), topologyMismatch(disks, node))
-		if short := need.shortfalls(free); reason == "" && short != nil {
+		if short := need.Shortfalls(free); reason == "" && short != nil {
 			reason = "lacks " + strings.Join(short, ", ")
 		}
 		if reason != "" {
@@ -79,17 +80,17 @@ func (f *Facts) capacity() capacity {
 		c.slots += slots
 		c.domains[node.Labels[f.plane.Spec.Placement.TopologyKey]] = true
 		c.names = append(c.names, node.Name)
-		c.headroom = append(c.headroom, fmt.Sprintf("%s has %s CPU and %s free", node.Name, free.format(cpu), free.format(memory)))
+		c.headroom = append(c.headroom, fmt.Sprintf("%s has %s CPU and %s free", node.Name, free.Format(cpu), free.Format(memory)))
 	}
 	return c
 }
 
 // free returns a node's unrequested resources, counting those of existing members as free.
-func (f *Facts) free(node *corev1.Node) amounts {
-	free := amountsOf(node.Status.Allocatable)
+func (f *Facts) free(node *corev1.Node) quota.Amounts {
+	free := quota.Of(node.Status.Allocatable)
 	for plane, requested := range f.cluster.requested[node.Name] {
 		if plane != client.ObjectKeyFromObject(f.plane) {
-			free = free.plus(-1, requested)
+			free = free.Plus(-1, requested)
 		}
 	}
 	return free

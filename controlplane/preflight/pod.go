@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -21,11 +22,11 @@ const (
 	kvm corev1.ResourceName = "devices.kubevirt.io/kvm"
 )
 
-type resources struct{ requests, limits amounts }
+type resources struct{ requests, limits quota.Amounts }
 
 func podResources(p *corev1.Pod) resources {
 	var options podresource.PodResourcesOptions
-	return resources{amountsOf(podresource.PodRequests(p, options)), amountsOf(podresource.PodLimits(p, options))}
+	return resources{quota.Of(podresource.PodRequests(p, options)), quota.Of(podresource.PodLimits(p, options))}
 }
 
 // launcher estimates a member's pod: the compute and console log containers.
@@ -35,11 +36,11 @@ func (f *Facts) launcher() resources {
 	if !ptr.Deref(f.member().Domain.Devices.LogSerialConsole, options.DisableSerialConsoleLog == nil) {
 		return n
 	}
-	log := resources{amounts{cpu: 5, memory: 35e6}, amounts{cpu: 15, memory: 60e6}}
+	log := resources{quota.Amounts{cpu: 5, memory: 35e6}, quota.Amounts{cpu: 15, memory: 60e6}}
 	if f.hasDedicatedCPUs() {
 		log.requests = log.limits
 	}
-	return resources{n.requests.plus(1, log.requests), n.limits.plus(1, log.limits)}
+	return resources{n.requests.Plus(1, log.requests), n.limits.Plus(1, log.limits)}
 }
 
 // compute estimates the compute container of KubeVirt 1.9 (pkg/virt-controller/services/renderresources.go).
@@ -48,7 +49,7 @@ func (f *Facts) compute() resources {
 	devConfig := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 	guest := ptr.Deref(domain.Memory, kubevirtv1.Memory{})
 	size := cmp.Or(guest.Guest, domain.Resources.Requests.Memory()).Value()
-	n := resources{amountsOf(domain.Resources.Requests), amountsOf(domain.Resources.Limits)}
+	n := resources{quota.Of(domain.Resources.Requests), quota.Of(domain.Resources.Limits)}
 	n.requests[cpu] = cmp.Or(n.requests[cpu], n.limits[cpu], 1000*f.cores()/int64(cmp.Or(devConfig.CPUAllocationRatio, 10)))
 	n.requests[memory] = cmp.Or(n.requests[memory], size*100/int64(cmp.Or(devConfig.MemoryOvercommit, 100)))
 	overhead := f.overhead()
@@ -64,7 +65,7 @@ func (f *Facts) compute() resources {
 		n.limits = maps.Clone(n.requests)
 	}
 	// KubeVirt adds the limits that a quota requires.
-	for name, limit := range (amounts{cpu: 1000 * f.cores(), memory: 2 * n.requests[memory]}) {
+	for name, limit := range (quota.Amounts{cpu: 1000 * f.cores(), memory: 2 * n.requests[memory]}) {
 		if slices.ContainsFunc(f.quotas, func(q corev1.ResourceQuota) bool { _, has := q.Spec.Hard["limits."+name]; return has }) {
 			n.limits[name] = cmp.Or(n.limits[name], limit)
 		}
@@ -116,7 +117,7 @@ func (f *Facts) checkCPURequest() Report {
 	case requests[cpu] >= 1000*f.cores():
 		return Report{Passed.Because("A member requests a full CPU for each vCPU.")}
 	default:
-		return Report{Warning.Because("A member requests %s CPU for %d vCPUs: on a busy node etcd can miss heartbeats and lose its leader.", requests.format(cpu), f.cores()).
+		return Report{Warning.Because("A member requests %s CPU for %d vCPUs: on a busy node etcd can miss heartbeats and lose its leader.", requests.Format(cpu), f.cores()).
 			WithFix("set spec.dedicatedCPUs or spec.template.spec.domain.resources.requests.cpu, or add cpu-overcommit to spec.acceptedRules")}
 	}
 }
@@ -124,7 +125,7 @@ func (f *Facts) checkCPURequest() Report {
 // importer returns the resources of a CDI importer pod.
 func (f *Facts) importer() resources {
 	if r := f.cluster.cdiConfig.Status.DefaultPodResourceRequirements; r != nil {
-		return resources{amountsOf(r.Requests), amountsOf(r.Limits)}
+		return resources{quota.Of(r.Requests), quota.Of(r.Limits)}
 	}
-	return resources{amounts{cpu: 100, memory: 60e6}, amounts{cpu: 750, memory: 600e6}}
+	return resources{quota.Amounts{cpu: 100, memory: 60e6}, quota.Amounts{cpu: 750, memory: 600e6}}
 }

@@ -6,9 +6,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
+
+const mebibyte, gibibyte = 1 << 20, 1 << 30
 
 const (
 	countVMs         corev1.ResourceName = "count/virtualmachines.kubevirt.io"
@@ -28,12 +31,12 @@ func (f *Facts) checkQuota() (r Report) {
 	}
 	r = f.reportUnread(sizingKinds...)
 	steady := f.steadyUsage()
-	peak := steady.plus(1, f.installUsage())
+	peak := steady.Plus(1, f.installUsage())
 	for _, q := range f.quotas {
 		const fix = "raise the quota, or make the members smaller"
-		switch short, peakShort := quotaShortfalls(steady, &q), quotaShortfalls(peak, &q); {
+		switch short, peakShort := quota.Lacks(&q, steady, nil), quota.Lacks(&q, peak, nil); {
 		case peakShort == nil:
-		case len(q.Spec.Scopes) > 0 || q.Spec.ScopeSelector != nil:
+		case quota.IsScoped(&q):
 			r = append(r, Warning.Because("If its scopes include the members, ResourceQuota %s lacks %s.", q.Name, joinTruncated(peakShort)).WithFix(fix))
 		case short != nil:
 			r = append(r, Failed.Because("ResourceQuota %s lacks %s.", q.Name, joinTruncated(short)).WithFix(fix))
@@ -44,18 +47,10 @@ func (f *Facts) checkQuota() (r Report) {
 	return r.orPassed("Each ResourceQuota has room for the members and their installation.")
 }
 
-func quotaShortfalls(usage amounts, q *corev1.ResourceQuota) []string {
-	limited := amounts{}
-	for name := range q.Spec.Hard {
-		limited[name] = usage[name]
-	}
-	return limited.shortfalls(amountsOf(q.Spec.Hard).plus(-1, amountsOf(q.Status.Used)))
-}
-
 // steadyUsage returns the quota that the members need beyond their current usage.
-func (f *Facts) steadyUsage() amounts {
-	vmi := amounts{countVMIs: 1}
-	usage := amounts{}.plus(len(f.members), f.launcher().usage().plus(1, vmi))
+func (f *Facts) steadyUsage() quota.Amounts {
+	vmi := quota.Amounts{countVMIs: 1}
+	usage := quota.Amounts{}.Plus(len(f.members), f.launcher().usage().Plus(1, vmi))
 	for _, vm := range f.members {
 		if f.existingVM(vm.Name) == nil {
 			usage[countVMs]++
@@ -63,21 +58,21 @@ func (f *Facts) steadyUsage() amounts {
 	}
 	for i := range f.pods {
 		if !finished(&f.pods[i]) {
-			usage = usage.plus(-1, podResources(&f.pods[i]).usage().plus(1, vmi))
+			usage = usage.Plus(-1, podResources(&f.pods[i]).usage().Plus(1, vmi))
 		}
 	}
 	for _, d := range f.disks() {
-		usage = usage.plus(d.missing, pvcUsage(d.class, f.pvcSize(d))).plus(d.missing, amounts{countDataVolumes: 1})
+		usage = usage.Plus(d.missing, pvcUsage(d.class, f.pvcSize(d))).Plus(d.missing, quota.Amounts{countDataVolumes: 1})
 	}
 	if state := f.efiState(); state.class != nil {
-		usage = usage.plus(state.missing, pvcUsage(state.class, stateSize))
+		usage = usage.Plus(state.missing, pvcUsage(state.class, stateSize))
 	}
 	return usage
 }
 
 // installUsage assumes that all uninstalled members import media at once. An import uses a pod and three PVCs: the
 // target, CDI's prime PVC and scratch space.
-func (f *Facts) installUsage() amounts {
+func (f *Facts) installUsage() quota.Amounts {
 	waiting := len(f.members)
 	for _, m := range f.plane.Status.Members {
 		if m.Installed || m.InstallingSince != nil {
@@ -86,13 +81,13 @@ func (f *Facts) installUsage() amounts {
 	}
 	size, class := imagesource.VolumeSize(cmp.Or(f.ImageSize, 2*gibibyte), 0), vmpolicy.StorageClass(f.cluster.classes, "")
 	scratch := vmpolicy.StorageClass(f.cluster.classes, f.cluster.cdiConfig.Status.ScratchSpaceStorageClass)
-	perImport := amounts{countDataVolumes: 1}.plus(1, f.importer().usage()).plus(2, pvcUsage(class, size)).plus(1, pvcUsage(scratch, size))
-	return amounts{}.plus(max(waiting, 0), perImport)
+	perImport := quota.Amounts{countDataVolumes: 1}.Plus(1, f.importer().usage()).Plus(2, pvcUsage(class, size)).Plus(1, pvcUsage(scratch, size))
+	return quota.Amounts{}.Plus(max(waiting, 0), perImport)
 }
 
 // usage returns a pod's resources under every name that a quota can use.
-func (n resources) usage() amounts {
-	usage := amounts{corev1.ResourcePods: 1, "count/pods": 1}
+func (n resources) usage() quota.Amounts {
+	usage := quota.Amounts{corev1.ResourcePods: 1, "count/pods": 1}
 	for name, amount := range n.requests {
 		usage[name], usage["requests."+name] = amount, amount
 	}
@@ -102,11 +97,9 @@ func (n resources) usage() amounts {
 	return usage
 }
 
-func pvcUsage(class *storagev1.StorageClass, size int64) amounts {
-	usage := amounts{corev1.ResourcePersistentVolumeClaims: 1, "count/persistentvolumeclaims": 1, corev1.ResourceRequestsStorage: size}
-	if class != nil {
-		prefix := corev1.ResourceName(class.Name + ".storageclass.storage.k8s.io/")
-		usage[prefix+corev1.ResourcePersistentVolumeClaims], usage[prefix+corev1.ResourceRequestsStorage] = 1, size
+func pvcUsage(class *storagev1.StorageClass, size int64) quota.Amounts {
+	if class == nil {
+		return quota.Claim("", size)
 	}
-	return usage
+	return quota.Claim(class.Name, size)
 }

@@ -141,7 +141,7 @@ func (f *Facts) checkStorage() (r Report) {
 	}
 	if size := f.plane.Spec.RootDisk.Size.Quantity(); size.CmpInt64(minRootDiskBytes) < 0 {
 		r = append(r, Warning.Because("Disk %s: %s is too small for the operating system of a node.", vmpolicy.RootDisk, f.plane.Spec.RootDisk.Size).
-			WithFix("check the unit of rootDisk.size, which cannot be changed later; the default is 120Gi"))
+			WithFix("check the unit of rootDisk.size; the default is 120Gi"))
 	}
 	return r
 }

@@ -95,11 +95,7 @@ func (d Drains) Deadlock() Deadlock {
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, b := range d.waitsOf(host) {
-			for _, other := range hosts {
-				if b.awaited.Unschedulable && len(b.group.On(other)) == 0 {
-					awaited[host] = append(awaited[host], other)
-				}
-			}
+			awaited[host] = append(awaited[host], d.Hosts.AwaitedNodes(b.group, b.awaited)...)
 		}
 	}
 	return findCycle(hosts, awaited)

@@ -34,6 +34,8 @@ type Group struct {
 
 	// until is when something other than a member's phase expires, or the zero time.
 	until time.Time
+	// observedAt is the time that was passed to [Observe].
+	observedAt time.Time
 }
 
 // String returns NAMESPACE/NAME.

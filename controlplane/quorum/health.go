@@ -13,6 +13,9 @@ import (
 // outOfScope is the cause of what is unknown about a control plane with [Objects.OutOfScope].
 const outOfScope = "the controller is limited to other namespaces"
 
+// pausedByIOError is a reason of a VMI's Paused condition.
+const pausedByIOError = "PausedIOError"
+
 // currentVerdict returns what the target cluster says about the member's VMI, or nil if no target cluster is connected.
 func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	if g.Target == nil {
@@ -38,9 +41,11 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	m.Agentless = !m.Agent && (m.Agentless || verdict != nil && m.expectsNoAgent(t, now))
 	m.checkBoot(verdict != nil)
 	m.Ready, m.Problem = m.checkGuest(m.Agentless && verdict != nil)
+	m.failsGuestCheck = m.Problem == problemNoAgent || m.Problem == problemProbe
 	if verdict == nil {
 		return
 	}
+	m.targetCheck = checkOf(verdict, m.Instance)
 	m.Updating = text.Excerpt(verdict.Updating)
 	m.Failing = verdict.findsFault(m.Instance)
 	switch {
@@ -70,8 +75,11 @@ func (m *Member) expectsNoAgent(t Timing, now time.Time) bool {
 // checkGuest returns since when the checks of the hosting cluster pass, or the first failure.
 func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
 	agent, probe := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected), readiness(m.Pod)
+	paused := condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused)
 	switch p := m.VMI.Spec.ReadinessProbe; {
-	case condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused).Status == corev1.ConditionTrue:
+	case paused.Status == corev1.ConditionTrue && paused.Reason == pausedByIOError:
+		return time.Time{}, problemIOError
+	case paused.Status == corev1.ConditionTrue:
 		return time.Time{}, problemPaused
 	case !m.Agent && !agentless:
 		return time.Time{}, problemNoAgent

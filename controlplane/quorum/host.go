@@ -8,7 +8,6 @@ import (
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
@@ -50,32 +49,14 @@ func (h Hosts) Spare(g *Group, m *Member) bool {
 	return false
 }
 
-// Awaited reports whether m is unschedulable while a node with no member of g is cordoned.
-func (h Hosts) Awaited(g *Group, m *Member) bool {
-	if !m.Unschedulable {
-		return false
-	}
-	for name := range h {
-		if h.Cordoned(name) && len(g.On(name)) == 0 {
-			return true
-		}
-	}
-	return false
-}
-
 // Failed counts the members of g that are down for no ordinary reason, such as an installation, a start, a drain or the
 // shutdown of all. Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
-//
-// The Degraded condition starts from the same isDrained, in package vcp: change both together.
 func (h Hosts) Failed(g *Group) int {
 	if g.isStopped() {
 		return 0
 	}
-	isDrained := func(m *Member) bool {
-		return m.Phase == v1alpha1.MemberStopping && h.Cordoned(m.Host) || h.Awaited(g, m)
-	}
 	failed := g.Count((*Member).isDown)
-	if g.Count(func(m *Member) bool { return m.isDown() && isDrained(m) }) > 0 {
+	if g.Count(func(m *Member) bool { return m.isDown() && h.Drained(g, m) }) > 0 {
 		failed--
 	}
 	return failed

@@ -54,6 +54,8 @@ type Member struct {
 	Override *Override
 	// WasHealthy is true if this VMI has ever been healthy.
 	WasHealthy bool
+	// HungSince is since when it has been unhealthy and has failed its guest checks, or zero. It persists in the status.
+	HungSince time.Time
 	// Installed and InstallingSince persist in the VirtualizedControlPlane's status.
 	Installed       bool
 	InstallingSince time.Time
@@ -71,6 +73,12 @@ type Member struct {
 	isPinned bool
 	// lacksDisk is true if it is down and cannot come back with its data.
 	lacksDisk bool
+	// failsGuestCheck is true if a guest that is not paused has lost its agent, or fails its readiness probe.
+	failsGuestCheck bool
+	// targetCheck is what the target cluster says about this VMI.
+	targetCheck targetCheck
+	// volumeAffinity is nil unless one of its disks has a node affinity, as far as that could be read.
+	volumeAffinity *volumeAffinity
 }
 
 // Timing holds the durations of [v1alpha1.Health].

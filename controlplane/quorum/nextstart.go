@@ -1,6 +1,7 @@
 package quorum
 
 import (
+	"cmp"
 	"slices"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -34,6 +35,18 @@ func (o *Objects) hindrance(g *Group, m *Member) string {
 	if o.OutOfScope && m.Phase == v1alpha1.MemberStalled { // the quorum rule protects it less than an installed member
 		return "its installation may have finished unrecorded, because " + outOfScope + "; add this one, or " + o.overrideAdvice(m)
 	}
+	return cmp.Or(o.startProblem(g, m), o.userDataProblem(m)) // a rollout repairs the last, so that must hide no other
+}
+
+func (o *Objects) userDataProblem(m *Member) string {
+	if problem := m.Evidence.Previous.UserDataProblem; problem != "" {
+		return problem + "; create it again, or " + o.overrideAdvice(m)
+	}
+	return ""
+}
+
+// startProblem returns why the member would not start from its disks, or "".
+func (o *Objects) startProblem(g *Group, m *Member) string {
 	if m.Started.IsZero() || m.Installer {
 		return ""
 	}

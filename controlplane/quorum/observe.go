@@ -38,6 +38,9 @@ type Objects struct {
 	// PinnedClaims holds the names of the claims that are bound to a volume with node affinity. It is needed only for the
 	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [vmpolicy.ClaimName].
 	PinnedClaims map[string]bool
+	// VolumeAffinity holds, by the name of a claim, the node affinity of its volume if that has one. It should cover the
+	// disks and the EFI state of the members that are unschedulable, and for [Hosts.WithDisksOf] those of all members.
+	VolumeAffinity map[string]*corev1.NodeSelector
 	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
 	VerdictsExpire time.Time
 	// OutOfScope is true if the controller is limited to other namespaces. Nothing then updates Plane's status or the verdicts.
@@ -51,7 +54,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o = new(*o)
 		o.Plane = nil
 	}
-	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope}
+	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope, observedAt: now}
 	health := o.healthConfig(g)
 	g.Target = health.Target
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}
@@ -79,6 +82,9 @@ func Observe(o *Objects, now time.Time) *Group {
 	}
 	for _, m := range g.Members {
 		m.Hindrance = o.hindrance(g, m)
+		g.setHungSince(m)
+		o.setVolumeAffinity(m)
+		o.explainLocalDisks(m)
 		o.setInTransit(g, m, timing.Start, now)
 		if m.Override = g.overrideOn(o.Hosts[m.Host], now); m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
@@ -93,6 +99,7 @@ func Observe(o *Objects, now time.Time) *Group {
 func (o *Objects) setInTransit(g *Group, m *Member, startTimeout time.Duration, now time.Time) {
 	if m.Phase == v1alpha1.MemberPending {
 		m.inTransit = m.Problem == "" || o.Hosts.Awaited(g, m)
+		m.Until = sooner(m.Until, o.Hosts.nextRebootDeadline(g, m))
 		return
 	}
 	isUnproven := m.Phase == v1alpha1.MemberInstalling || m.Phase == v1alpha1.MemberUnknown && !m.WasHealthy

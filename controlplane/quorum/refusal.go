@@ -38,9 +38,11 @@ func (g *Group) Refusal(m *Member) *Refusal {
 }
 
 // tolerates reports whether other's phase lets m be taken down. Unhealthy members do not block each other while the
-// healthy ones have quorum, and stalled installations do not block drains forever.
+// healthy ones have quorum, and stalled installations do not block drains forever. An update in the target cluster does not
+// protect a member that is certainly down, because it may be waiting for just that one.
 func (g *Group) tolerates(m, other *Member) bool {
-	if other.Evicting || other.Updating != "" {
+	mayBeUpdated := other.Updating != "" && !m.isCertainlyDown()
+	if other.Evicting || mayBeUpdated {
 		return other.Phase == v1alpha1.MemberLeaving
 	}
 	switch other.Phase {

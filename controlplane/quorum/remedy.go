@@ -11,6 +11,7 @@ import (
 // The problems that the hosting cluster sees in a running guest.
 const (
 	problemPaused  = "the VM is paused"
+	problemIOError = "the VM is paused after an I/O error"
 	problemNoAgent = "guest agent not connected"
 	problemProbe   = "readiness probe is failing"
 )
@@ -21,10 +22,13 @@ const (
 	problemOldCheck = "the last target cluster health check is too old"
 )
 
+const problemNoNode = "no node is available"
+
 const justWait = "wait until it is healthy"
 
 var problemRemedies = map[string]string{
 	problemPaused:   "unpause it",
+	problemIOError:  "repair its storage, after which KubeVirt resumes it",
 	problemNoAgent:  "check that the guest has booted and runs qemu-guest-agent",
 	problemProbe:    "check the guest and its readiness probe",
 	problemNoCheck:  justWait,
@@ -64,11 +68,32 @@ func (g *Group) remedy(m *Member) string {
 		return "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
 	case m.Unschedulable:
 		return "uncordon the node that was drained before, repair a lost one, or add a node"
-	case m.failsCheck() && problemRemedies[m.Problem] != "":
-		return problemRemedies[m.Problem]
+	case m.failsCheck():
+		return g.checkRemedy(m)
 	case m.Phase == v1alpha1.MemberPending && m.inTransit:
 		return justWait
 	default:
 		return cmp.Or(phaseRemedies[m.Phase], justWait)
 	}
+}
+
+// checkRemedy is for a member that fails a check.
+func (g *Group) checkRemedy(m *Member) string {
+	if m.failsGuestCheck {
+		return g.hangRemedy(m)
+	}
+	return cmp.Or(problemRemedies[m.Problem], phaseRemedies[m.Phase])
+}
+
+// hangRemedy names the restart first, because it is the commonest repair and loses no data.
+func (g *Group) hangRemedy(m *Member) string {
+	command := "power restart --force vm/" + m.Name
+	if g.Managed && !g.OutOfScope && g.Refusal(m) == nil { // otherwise the rollout would wait for other members
+		command = "rolling-restart " + g.Name + " --member " + m.Name
+	}
+	remedy := "if the guest hangs, restart it with `kubevirt-redfish " + command + " -n " + g.Namespace + "`, and otherwise " + problemRemedies[m.Problem]
+	if restarted := m.Evidence.Previous.RestartedInstance; restarted != "" && restarted != m.Instance {
+		return remedy + "; the controller has restarted it once, so it may have to be replaced"
+	}
+	return remedy
 }

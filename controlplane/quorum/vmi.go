@@ -124,7 +124,7 @@ func (o *Objects) setPending(m *Member) {
 		m.Problem = text.Excerpt(c.Message)
 	}
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
-		m.Unschedulable, m.Problem = true, "no node is available"
+		m.Unschedulable, m.Problem = true, problemNoNode
 		m.isPinned = volumeAffinityConflict.MatchString(c.Message)
 		if o.isPinnedByISO(m) {
 			m.Problem += "; " + pinnedISO

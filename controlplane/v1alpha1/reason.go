@@ -15,13 +15,17 @@ const (
 // one that the controller met first.
 const (
 	// ReasonProvisioned is set when every member has its VM, no DataVolume blocks a start, and no request failed.
-	// It has a message only if claims are smaller than the spec and cannot be expanded.
+	// It has a message only if parts of the spec have no effect, such as a size that the claims cannot get.
 	ReasonProvisioned = "Provisioned"
 	// ReasonCreating is set while a member of the spec has no VM that the control plane owns, or that VM is being deleted.
 	ReasonCreating = "Creating"
 	// ReasonAwaitingDisks is set while the VMs exist, but a member's DataVolume is neither ready nor waiting for its
 	// first consumer, or a member has lost a disk.
 	ReasonAwaitingDisks = "AwaitingDisks"
+	// ReasonImportFailed is set while CDI fails to populate a disk, or spec.rootDisk.sourceRef cannot be resolved.
+	ReasonImportFailed = "ImportFailed"
+	// ReasonUserDataUnusable is set when a Secret in spec.userData is missing or has no user data.
+	ReasonUserDataUnusable = "UserDataUnusable"
 	// ReasonAwaitingAdoption is set while nothing is created, because the VMs of an unmanaged control plane have this
 	// one's name in their vcp-cluster label.
 	ReasonAwaitingAdoption = "AwaitingAdoption"
@@ -41,6 +45,7 @@ const (
 	// ReasonNewerVersion is set when a member needs an update, but a newer version of the controller wrote its VM.
 	ReasonNewerVersion = "NewerVersion"
 	// ReasonRequestFailed is set after any other failure, usually of an API request. The message has the error.
+	// That includes a request with which the controller tried to move a member for a drain.
 	ReasonRequestFailed = "RequestFailed"
 )
 
@@ -48,10 +53,10 @@ const (
 const (
 	// ReasonPlaced is set when every member has a node that it shares with no other member.
 	ReasonPlaced = "Placed"
-	// ReasonAwaitingHost is set while a member is unschedulable and a node without a member is cordoned, as in a drain
-	// without a spare node.
+	// ReasonAwaitingHost is set while a member is unschedulable and a node where it could run is under maintenance, as
+	// in a drain without a spare node.
 	ReasonAwaitingHost = "AwaitingHost"
-	// ReasonNoFreeHost is set while a member is unschedulable and no cordoned node explains that.
+	// ReasonNoFreeHost is set while a member is unschedulable and no such node explains that.
 	ReasonNoFreeHost = "NoFreeHost"
 	// ReasonSharedHost is set while no member is unschedulable, but two are on the same node.
 	ReasonSharedHost = "SharedHost"
@@ -107,7 +112,7 @@ const (
 	// outranks the other reasons.
 	ReasonDiskLost = "DiskLost"
 	// ReasonHostMaintenance is set while every degraded member is stopping on a cordoned node or waiting for one, and
-	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance.
+	// while the only degraded member starts again after that. It is not set if a failed node is why a member has none. The drain need not come from a HostMaintenance.
 	ReasonHostMaintenance = "HostMaintenance"
 	// ReasonMemberMissing is set while an installed member has no VM.
 	ReasonMemberMissing = "MemberMissing"
@@ -167,8 +172,8 @@ const (
 	ReasonBudgeting = "Budgeting"
 	// ReasonCreatingMember is set while the next step is to create a member's VM, or to take an existing one back.
 	ReasonCreatingMember = "Creating"
-	// ReasonRollingOut is set while a member is updated or restarted, or waits for that, for a changed spec or on
-	// request. It stays until the last member has recovered.
+	// ReasonRollingOut is set while a member is updated or restarted, or waits for that, for a changed spec, on
+	// request or because it hangs. It stays until the last member has recovered.
 	ReasonRollingOut = "RollingOut"
 	// ReasonRestartRequired is set when a member needs a restart that would take the control plane down, and
 	// spec.allowDowntime does not permit that.

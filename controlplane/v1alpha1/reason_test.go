@@ -102,7 +102,8 @@ func TestEveryReasonSaysWhenItIsSet(t *testing.T) {
 func TestControllersSpellNoReasonThemselves(t *testing.T) {
 	otherWords := []string{
 		"ClusterRole", "CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "RoleBinding", "Secret", "VirtualMachine", // kinds
-		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "SuspiciousPassword", // reasons of Events
+		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "RecreateDisk", "RestartHungMember", "SuspiciousPassword", // reasons of Events
+		"Completed", "Error", // reasons of a DataVolume's conditions
 		"Off", // a reset protection
 	}
 	for path, file := range parseSources(t, token.NewFileSet(), "../*/*.go") {

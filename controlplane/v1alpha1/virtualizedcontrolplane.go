@@ -46,6 +46,7 @@ type VirtualizedControlPlaneList struct {
 //
 // +kubebuilder:validation:XValidation:rule="self.networks.all(n, !has(n.macAddresses) || size(n.macAddresses) >= self.replicas)",message="macAddresses needs an address for each member"
 // +kubebuilder:validation:XValidation:rule="!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1 || size(self.bmc.secretNames) >= self.replicas",message="bmc.secretNames needs one Secret for all members, or one for each"
+// +kubebuilder:validation:XValidation:rule="!has(self.userData) || size(self.userData.secretNames) == 1 || size(self.userData.secretNames) >= self.replicas",message="userData.secretNames needs one Secret for all members, or one for each"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 requires firmware UEFI"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x requires firmware BIOS"
 // +kubebuilder:validation:XValidation:rule="has(self.members) == has(oldSelf.members)",message="members cannot be changed"
@@ -57,13 +58,11 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
 	// Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-	// how to recreate an adopted VM. It is immutable, except for the size, storage class and modes of its volumes.
+	// how to recreate an adopted VM. The names of the members and of their claims are immutable.
 	// +listType=atomic
 	// +kubebuilder:validation:XValidation:rule="self.all(m, self.exists_one(other, other.name == m.name))",message="names must be unique"
 	// +kubebuilder:validation:XValidation:rule="self.map(m, m.name) == oldSelf.map(m, m.name)",message="names cannot be changed"
-	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m, has(m.template) ? [m.template] : [])",message="templates cannot be changed; use spec.template"
 	// +kubebuilder:validation:XValidation:rule="self.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName) : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName) : [])",message="the claims of volumes cannot be changed"
-	// +kubebuilder:validation:XValidation:rule="self.all(m, !has(m.volumes) || oldSelf.all(old, old.name != m.name || !has(old.volumes) || m.volumes.all(v, old.volumes.all(o, o.claimName != v.claimName || quantity(v.size).compareTo(quantity(o.size)) >= 0))))",message="a disk cannot shrink"
 	// +kubebuilder:validation:MaxItems=5
 	Members []Member `json:"members,omitempty"`
 	// CPU is the number of cores of each member.
@@ -88,8 +87,9 @@ type VirtualizedControlPlaneSpec struct {
 	// Firmware is applied at creation and when this field changes. Redfish clients may change it in between.
 	// +kubebuilder:default=UEFI
 	Firmware Firmware `json:"firmware,omitempty"`
-	// RootDisk is the blank disk that the installer writes, /dev/vda.
-	// +kubebuilder:validation:XValidation:rule="!has(self.size) || quantity(self.size).compareTo(quantity(oldSelf.size)) >= 0",message="a disk cannot shrink"
+	// RootDisk is the boot disk, /dev/vda. Without a source it is blank, for an installer to write.
+	// +kubebuilder:validation:XValidation:rule="!has(self.source) || !has(self.sourceRef)",message="set either source or sourceRef"
+	// +kubebuilder:validation:XValidation:rule="!has(self.source) || !has(self.source.http) || self.source.http.url.startsWith('http://') || self.source.http.url.startsWith('https://')",message="source.http.url must start with http:// or https://"
 	// +kubebuilder:default={}
 	// +optional
 	RootDisk Disk `json:"rootDisk,omitzero"`
@@ -98,6 +98,8 @@ type VirtualizedControlPlaneSpec struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=8
 	DataDisks []DataDisk `json:"dataDisks,omitempty"`
+	// UserData gives the guests cloud-init or Ignition data from Secrets.
+	UserData *UserData `json:"userData,omitempty"`
 	// Networks lists each member's interfaces. Installers identify a member by the first.
 	// +listType=map
 	// +listMapKey=name
@@ -130,7 +132,8 @@ type VirtualizedControlPlaneSpec struct {
 	// interfaces, volumes and networks merge by name.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Template *runtime.RawExtension `json:"template,omitempty"`
-	// Start creates members powered on. By default they wait for a Redfish client, as installers expect.
+	// Start creates members powered on. It has no effect on existing VMs. By default they wait for a Redfish client, as
+	// installers expect.
 	Start bool `json:"start,omitempty"`
 	// DeletionPolicy applies on deletion or scale-down, to the disks that this control plane has created, taken over
 	// from one of the same name, or had confirmed in their place, and to blank DataVolumes in members. Any other claim,
@@ -156,8 +159,8 @@ type Member struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
-	// created blank only after a confirmation or a replacement.
+	// Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk, except for its
+	// source. A missing one is created only after a confirmation or a replacement.
 	// +listType=map
 	// +listMapKey=claimName
 	// +kubebuilder:validation:MaxItems=16
@@ -169,6 +172,8 @@ type Member struct {
 }
 
 // MemberVolume is the storage behind a disk in a member's template.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.source) && !has(self.sourceRef)",message="only rootDisk takes a source"
 type MemberVolume struct {
 	// ClaimName names the PersistentVolumeClaim, and its DataVolume if it has one.
 	// +kubebuilder:validation:MinLength=1
@@ -212,35 +217,6 @@ const (
 	RetainDisks DeletionPolicy = "Retain"
 	DeleteDisks DeletionPolicy = "Delete"
 )
-
-// Disk is a blank DataVolume for each member. A change of its storage class or modes applies only to disks that are
-// created later, as by `kubevirt-redfish replace`.
-type Disk struct {
-	// Size can be raised, which expands the members' PVCs if their storage class allows it. It cannot be lowered.
-	// +kubebuilder:default="120Gi"
-	Size Size `json:"size,omitempty"`
-	// StorageClassName defaults to the cluster's default class.
-	// +kubebuilder:validation:MaxLength=253
-	StorageClassName string `json:"storageClassName,omitempty"`
-	// AccessMode defaults to ReadWriteOnce, which rules out live migration.
-	// +kubebuilder:validation:Enum=ReadWriteOnce;ReadWriteOncePod;ReadWriteMany
-	AccessMode corev1.PersistentVolumeAccessMode `json:"accessMode,omitempty"`
-	// VolumeMode defaults from the class's StorageProfile.
-	// +kubebuilder:validation:Enum=Block;Filesystem
-	VolumeMode corev1.PersistentVolumeMode `json:"volumeMode,omitempty"`
-}
-
-// DataDisk is an additional disk.
-//
-// +kubebuilder:validation:XValidation:rule="quantity(self.size).compareTo(quantity(oldSelf.size)) >= 0",message="a disk cannot shrink"
-type DataDisk struct {
-	// Name is also the disk's serial number.
-	// +kubebuilder:validation:MaxLength=20
-	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
-	// +kubebuilder:validation:XValidation:rule="self != 'root' && !self.startsWith('kubevirt-redfish')",message="root and kubevirt-redfish* are reserved"
-	Name string `json:"name"`
-	Disk `json:",inline"`
-}
 
 // Network is an interface of each member.
 //
@@ -343,6 +319,10 @@ type Health struct {
 	// InstallTimeout is how long an installing member may block a drain.
 	// +kubebuilder:default="3h"
 	InstallTimeout Duration `json:"installTimeout,omitempty"`
+	// RestartAfter restarts a member that has failed its guest agent or readiness checks for this long, while all others
+	// are healthy and a connected target cluster reports it as down. It does so once, until the member has been healthy
+	// again. By default, and with 0s, no member is restarted.
+	RestartAfter Duration `json:"restartAfter,omitempty"`
 	// Target also checks the target cluster's API server and each member's etcd.
 	Target *Target `json:"target,omitempty"`
 }

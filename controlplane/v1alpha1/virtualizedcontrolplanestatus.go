@@ -84,6 +84,13 @@ type MemberStatus struct {
 	InstallingSince *metav1.Time `json:"installingSince,omitempty"`
 	// LastDisruption is when it last stopped being healthy.
 	LastDisruption *metav1.Time `json:"lastDisruption,omitempty"`
+	// HungSince is when health.restartAfter started: since then it has been unhealthy and has failed its guest checks.
+	HungSince *metav1.Time `json:"hungSince,omitempty"`
+	// RestartedInstance is the UID of the VirtualMachineInstance that health.restartAfter has chosen to restart. No other
+	// is chosen until the member has been healthy again.
+	RestartedInstance types.UID `json:"restartedInstance,omitempty"`
+	// UserDataProblem is why the Secret with its user data would keep it from starting.
+	UserDataProblem string `json:"userDataProblem,omitempty"`
 	// Addresses are the IP addresses of its interfaces.
 	// +listType=atomic
 	Addresses []string `json:"addresses,omitempty"`

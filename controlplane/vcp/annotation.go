@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -15,15 +16,19 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// bmcAnnotations returns the annotations of a member's VM that the BMC server reads. An empty value removes one.
+// bmcAnnotations returns the annotations of a member's VM that the BMC server reads, and those that are out of date. An
+// empty value removes one.
 func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	annotations := map[string]string{markers.ResetProtection: "", markers.AwaitsHost: "", markers.HealthyVMI: ""}
 	if protection := s.Plane.Spec.BMC.ResetProtection; protection != "Off" && m.Phase != v1alpha1.MemberLeaving &&
 		(m.Installed || m.VM.Annotations[markers.ResetProtection] != "") { // a reinstallation does not end the protection
 		annotations[markers.ResetProtection] = protection
 	}
-	if s.Hosts.Awaited(s.group, m) {
+	if m.Unschedulable && s.Hosts.Drained(s.group, m) {
 		annotations[markers.AwaitsHost] = "true"
+	}
+	if s.failedMove(m) == "" {
+		annotations[failedmove.Annotation] = ""
 	}
 	if m.Agentless && countedPhase(m).Votes() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
@@ -46,7 +51,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
 		VMI: string(m.Instance), Phase: countedPhase(m), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
-		Unused: unusedDisks(m.Evidence),
+		Unused: s.unusedDisks(m),
 	}
 	for i := range m.Evidence.Disks {
 		switch d := &m.Evidence.Disks[i]; d.Fault {
@@ -71,12 +76,17 @@ func countedPhase(m *quorum.Member) record.MemberPhase {
 }
 
 // unusedDisks returns nil if the disks may contain data.
-func unusedDisks(e *member.Evidence) *record.UnusedDisks {
+func (s *scope) unusedDisks(m *quorum.Member) *record.UnusedDisks {
+	e := m.Evidence
 	if e.Data != v1alpha1.DataBlank && e.Data != v1alpha1.DataFirstInstallation {
 		return nil
 	}
 	unused := &record.UnusedDisks{Claims: map[string]string{}, Until: e.Until.UTC()}
+	if e.Data == v1alpha1.DataBlank && m.VMI != nil { // it waits for its disks, and the server cannot tell that from running
+		unused.Until = m.VMI.CreationTimestamp.Add(s.Plane.Spec.Health.InstallTimeout.Value()).UTC()
+	}
 	for _, d := range e.Disks {
+		unused.Image = unused.Image || s.hasImage(d.ClaimName)
 		unused.Claims[d.ClaimName] = ""
 		if d.Claim != nil {
 			unused.Claims[d.ClaimName] = string(d.Claim.UID)
@@ -97,10 +107,12 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 		return "Node " + m.Host + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
 	case nodedrain.Closed(node):
 		return "Node " + m.Host + " is cordoned."
-	case s.Hosts.Awaited(s.group, m):
+	case s.Hosts.Drained(s.group, m):
 		return "The member waits for a node that is cordoned."
 	case m.Instance != "" && strings.Contains(s.Plane.Annotations[markers.Restart], string(m.Instance)):
 		return "A restart of the member has been requested."
+	case isChosenForRestart(m) && m.Hangs():
+		return "The member hangs, and is about to be restarted."
 	case m.Updating != "":
 		return "The target cluster is updating and may restart the member."
 	default:

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -66,16 +67,16 @@ func (s *scope) provisioned(next step, failure error) metav1.Condition {
 	if lost := s.describeDiskFaults(); lost != "" {
 		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, lost)
 	}
-	if volume := s.unusableVolume(); volume != "" {
-		return condFalse(v1alpha1.Provisioned, v1alpha1.ReasonAwaitingDisks, volume)
+	if reason, volume := s.unusableVolume(); volume != "" {
+		return condFalse(v1alpha1.Provisioned, reason, volume)
 	}
-	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, strings.Join(s.unexpandable, "; "))
+	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, strings.Join(s.describeIneffective(), "; "))
 }
 
 func (s *scope) placed() metav1.Condition {
 	if m := s.group.First(func(m *quorum.Member) bool { return m.Unschedulable }); m != nil {
-		if s.Hosts.Awaited(s.group, m) {
-			return condFalse(v1alpha1.Placed, v1alpha1.ReasonAwaitingHost, m.Name+" is waiting for a cordoned node, which is expected without a spare node")
+		if s.Hosts.Drained(s.group, m) {
+			return condFalse(v1alpha1.Placed, v1alpha1.ReasonAwaitingHost, s.describeWait(m))
 		}
 		return condFalse(v1alpha1.Placed, v1alpha1.ReasonNoFreeHost, "no node is available for "+m.Name+": "+m.SchedulerMessage()+placementAdvice(m))
 	}
@@ -90,6 +91,13 @@ func (s *scope) placed() metav1.Condition {
 		hosts = append(hosts, m.Host)
 	}
 	return condTrue(v1alpha1.Placed, v1alpha1.ReasonPlaced, strings.Join(hosts, ", "))
+}
+
+func (s *scope) describeWait(m *quorum.Member) string {
+	if host := s.Hosts.WithDisksOf(m); host != "" {
+		return m.Name + " is waiting for " + host + ", which has its disks; replace the member before you retire that node"
+	}
+	return m.Name + " is waiting for a cordoned node, which is expected without a spare node"
 }
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
@@ -113,6 +121,9 @@ func (s *scope) installing() metav1.Condition {
 		return condFalse(v1alpha1.Installing, v1alpha1.ReasonDisksMayHoldData, used+"; an installer would overwrite disks that may contain data")
 	}
 	if waiting := s.describeMembers(isWaiting); waiting != "" {
+		if member.HasImage(s.Plane) {
+			waiting += "; a member from an image needs no installer, and is installed once it has been healthy"
+		}
 		return condTrue(v1alpha1.Installing, v1alpha1.ReasonAwaitingInstaller, waiting)
 	}
 	return condFalse(v1alpha1.Installing, v1alpha1.ReasonInstalled, "")
@@ -206,14 +217,24 @@ func memberReason(phase v1alpha1.MemberPhase) string { return "Member" + string(
 
 // isDrained reports whether a member is down because of a drain, or is recovering from one.
 //
-// The first test is also that of [quorum.Hosts.Failed]: change both together. Only the condition needs the second, which
-// keeps its reason from changing while the member returns. The metric has no memory, and never counts a starting member.
+// The metric [quorum.Hosts.Failed] has no memory, and never counts a starting member. The condition needs the second test
+// to keep its reason while the member returns.
 func (s *scope) isDrained(m *quorum.Member) bool {
-	if m.Phase == v1alpha1.MemberStopping && s.Hosts.Cordoned(m.Host) || s.Hosts.Awaited(s.group, m) {
+	if s.Hosts.Drained(s.group, m) {
 		return true
 	}
-	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && (m.Problem == "" || m.Unschedulable)
+	awaitsScheduler := m.Unschedulable && s.isAboutToBeScheduled(m)
+	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && m.Problem == "" || awaitsScheduler
 	return returning && s.previousCondition(v1alpha1.Degraded).Reason == v1alpha1.ReasonHostMaintenance && s.group.Count(isDegraded) == 1
+}
+
+// isAboutToBeScheduled reports whether an unschedulable member has a node in service again.
+func (s *scope) isAboutToBeScheduled(m *quorum.Member) bool {
+	hosts := s.Hosts
+	if host := hosts.WithDisksOf(m); host != "" {
+		hosts = quorum.Hosts{host: hosts[host]}
+	}
+	return hosts.Spare(s.group, m)
 }
 
 // progressing stays true until the last member of a rollout has recovered.

@@ -72,6 +72,8 @@ type planeCache struct {
 	// synced holds the resourceVersion at which each VM had no drift.
 	synced map[string]string
 	logins logins
+	// userData holds the last check of the members' user data Secrets.
+	userData userDataCheck
 	// lastErr is the API error to report until lastErrUntil.
 	lastErr      error
 	lastErrUntil time.Time
@@ -153,8 +155,8 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
-	// unexpandable describes the claims that are smaller than the spec asks for, and cannot grow.
-	unexpandable []string
+	// wrongSizes describes the claims that cannot get the size in the spec.
+	wrongSizes []string
 	// generatedSecrets holds those that this reconcile has read or created.
 	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
@@ -162,7 +164,7 @@ type scope struct {
 }
 
 // Reconcile implements [reconcile.Reconciler]. An unchanged control plane costs no API calls, except to reread the
-// Secrets in spec.bmc.secretNames.
+// Secrets in spec.bmc.secretNames and spec.userData.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.Client, request.NamespacedName)
 	if err != nil {
@@ -211,8 +213,9 @@ func (s *scope) reconcile(ctx context.Context) error {
 	if until := s.group.Until(); !until.IsZero() {
 		s.requeueIn(until.Sub(s.now))
 	}
+	userDataErr := s.checkUserData(ctx) // the rollout needs the result
 	next := s.newRollout().next()
-	err := s.applyChanges(ctx, &next)
+	err := errors.Join(s.applyChanges(ctx, &next), userDataErr, s.failedMoves())
 	if !isConflict(err) { // like the status, the list must not come from stale objects
 		err = errors.Join(err, s.recordUsedMembers(ctx))
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -37,24 +39,55 @@ func (s *scope) ensureVolumes(ctx context.Context, name string) error {
 			return err
 		}
 	}
-	for _, want := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
-		if slices.ContainsFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == want.Name }) || s.isReplaced(m, want) ||
-			s.isAdoptedClaim(ctx, name, want) || !m.Evidence.NeedsCreation(want.Name) {
+	for _, want := range s.specVolumes(name) {
+		if s.isReplaced(m, want) || s.isAdoptedClaim(ctx, name, want) {
 			continue
 		}
-		var existing cdiv1.DataVolume
-		switch err := s.Live.Get(ctx, client.ObjectKeyFromObject(want), &existing); {
-		case apierrors.IsNotFound(err):
-			if err := s.createVolume(ctx, want); err != nil {
-				return err
-			}
-		case err != nil:
+		if err := s.ensureVolume(ctx, m, want); err != nil {
 			return err
-		case !s.isManaged(&existing):
-			return nameTaken("DataVolume", want.Name)
 		}
 	}
 	return nil
+}
+
+func (s *scope) ensureVolume(ctx context.Context, m *quorum.Member, want *cdiv1.DataVolume) error {
+	if have := s.findVolume(want.Name); have != nil {
+		return s.discardIfUseless(ctx, m, have, want)
+	}
+	if !m.Evidence.NeedsCreation(want.Name) {
+		return nil
+	}
+	var existing cdiv1.DataVolume
+	switch err := s.Live.Get(ctx, client.ObjectKeyFromObject(want), &existing); {
+	case apierrors.IsNotFound(err):
+		return s.createVolume(ctx, want)
+	case err != nil:
+		return err
+	case !s.isManaged(&existing):
+		return nameTaken("DataVolume", want.Name)
+	default:
+		return nil
+	}
+}
+
+// findVolume returns the control plane's DataVolume of that name, or nil.
+func (s *scope) findVolume(name string) *cdiv1.DataVolume {
+	if i := slices.IndexFunc(s.volumes, func(v cdiv1.DataVolume) bool { return v.Name == name }); i >= 0 {
+		return &s.volumes[i]
+	}
+	return nil
+}
+
+// specVolumes returns the DataVolumes that the spec describes for a declared member. It leaves out a disk to which a
+// template gives another volume.
+func (s *scope) specVolumes(name string) []*cdiv1.DataVolume {
+	if s.desired[name] == nil {
+		return nil
+	}
+	volumes := s.desired[name].Spec.Template.Spec.Volumes
+	return slices.DeleteFunc(vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)), func(want *cdiv1.DataVolume) bool {
+		return !slices.ContainsFunc(volumes, func(v kubevirtv1.Volume) bool { return vmpolicy.ClaimName(v) == want.Name })
+	})
 }
 
 // awaitDeletedVolumes keeps a new VM from starting on a claim that is being deleted.
@@ -107,14 +140,19 @@ func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error 
 		return err
 	}
 	metav1.SetMetaDataAnnotation(&want.ObjectMeta, member.RecordAnnotation, member.BlankRecord(s.Plane.UID))
+	metav1.SetMetaDataAnnotation(&want.ObjectMeta, requestAnnotation, requestOf(&want.Spec).String())
+	if err := s.resolveSourceRef(ctx, &want.Spec); err != nil {
+		return err
+	}
 	return s.Client.Create(ctx, want)
 }
 
 // reconcileVolumes creates and expands disks, and applies the deletion policy after a scale-down. It continues
 // after a failure: the deletions concern other members, make their own checks, and may free the quota that was lacking.
-func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
+func (s *scope) reconcileVolumes(ctx context.Context) error {
+	err := s.sealImports(ctx)
 	if s.Plane.Spec.Paused {
-		return nil
+		return err
 	}
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] != nil && (s.Controls(m) || isHeld(m)) { // a foreign disk is reported before the user confirms it
@@ -124,20 +162,36 @@ func (s *scope) reconcileVolumes(ctx context.Context) (err error) {
 	return errors.Join(err, s.deleteDisks(ctx, func(name string) bool { return !quorum.Declared(s.Plane, name) }))
 }
 
-// unusableVolume describes the first DataVolume that would block a start, or returns "".
-func (s *scope) unusableVolume() string {
+// unusableVolume describes the first DataVolume that would block a start, preferably one whose import fails. The message
+// is empty if there is none.
+func (s *scope) unusableVolume() (reason, message string) {
 	usable := []cdiv1.DataVolumePhase{cdiv1.Succeeded, cdiv1.WaitForFirstConsumer, cdiv1.PendingPopulation}
-	for _, v := range s.volumes {
+	for i := range s.volumes {
+		v := &s.volumes[i]
 		if s.desired[v.Labels[markers.Member]] == nil || slices.Contains(usable, v.Status.Phase) {
 			continue
 		}
-		text := "DataVolume " + v.Name + " is not ready"
-		for _, c := range v.Status.Conditions {
-			if c.Type == cdiv1.DataVolumeBound && c.Status != corev1.ConditionTrue && c.Message != "" {
-				return text + ": " + c.Message
+		importer := failedCondition(v, cdiv1.DataVolumeRunning)
+		cause := text.WithoutURLSecrets(cmp.Or(importer.Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
+		if isSealed(v) && s.Claims[v.Name] == nil {
+			cause = "its PersistentVolumeClaim is gone; restore that, or delete the DataVolume to start from the image"
+		} else if v.Status.Phase == cdiv1.Failed || v.Status.RestartCount > 0 || importer.Reason == "Error" {
+			if importer.Message == "" { // it is being retried
+				cause = "see its Events"
 			}
+			return v1alpha1.ReasonImportFailed, "failed to populate DataVolume " + v.Name + ": " + cause
 		}
-		return text
+		message = cmp.Or(message, strings.TrimSuffix("DataVolume "+v.Name+" is not ready: "+cause, ": "))
 	}
-	return ""
+	return v1alpha1.ReasonAwaitingDisks, message
+}
+
+// failedCondition returns the zero value if the condition is missing or true, or says that the importer has finished.
+func failedCondition(v *cdiv1.DataVolume, kind cdiv1.DataVolumeConditionType) cdiv1.DataVolumeCondition {
+	for _, c := range v.Status.Conditions {
+		if c.Type == kind && c.Status != corev1.ConditionTrue && c.Reason != "Completed" {
+			return c
+		}
+	}
+	return cdiv1.DataVolumeCondition{}
 }

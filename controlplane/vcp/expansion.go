@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -25,13 +26,38 @@ func (s *scope) expandDisks(ctx context.Context, m *quorum.Member) (err error) {
 		if d == nil || d.Claim == nil || d.Fault != "" || d.Destination != "" || volume == nil {
 			continue
 		}
-		size, requested := volume.Spec.Storage.Resources.Requests.Storage(), d.Claim.Spec.Resources.Requests.Storage()
 		isBound := d.Claim.Spec.VolumeName != "" // no other claim can be expanded
-		if isBound && !requested.IsZero() && requested.Cmp(*size) < 0 && member.AssignmentOf(d.Claim).AcceptedBy == s.Plane.UID {
+		if !isBound || d.Unpopulated || d.Claim.Spec.Resources.Requests.Storage().IsZero() || member.AssignmentOf(d.Claim).AcceptedBy != s.Plane.UID {
+			continue
+		}
+		switch size := volume.Spec.Storage.Resources.Requests.Storage(); s.compareSize(d.Claim, size) {
+		case -1:
 			err = errors.Join(err, s.expandClaim(ctx, d.Claim, size))
+		case +1:
+			s.wrongSizes = append(s.wrongSizes, fmt.Sprintf(
+				"PersistentVolumeClaim %s is larger than %s, and a disk cannot shrink; a replacement gets that size", d.ClaimName, size))
 		}
 	}
 	return err
+}
+
+// compareSize returns -1 if the claim is too small for a disk of that size, +1 if it was made for a larger one, and else 0.
+// A request includes an overhead that CDI can be configured with, so small differences show only in the DataVolume.
+func (s *scope) compareSize(claim *corev1.PersistentVolumeClaim, size *resource.Quantity) int {
+	const maxOverhead = 1.25
+	requested, created := claim.Spec.Resources.Requests.Storage(), size
+	if v := s.findVolume(claim.Name); v != nil && v.Spec.Storage != nil && !v.Spec.Storage.Resources.Requests.Storage().IsZero() {
+		created = v.Spec.Storage.Resources.Requests.Storage()
+	}
+	wasRaised := size.Cmp(*created) > 0 && requested.Cmp(quota.Request(size, claim.Spec.VolumeMode)) < 0
+	switch {
+	case requested.Cmp(*size) < 0, wasRaised:
+		return -1
+	case size.Cmp(*created) < 0, requested.AsApproximateFloat64() > size.AsApproximateFloat64()*maxOverhead:
+		return +1
+	default:
+		return 0
+	}
 }
 
 // specVolume returns the DataVolume that the spec describes for a member's claim, or nil.
@@ -52,21 +78,11 @@ func (s *scope) expandClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 		}
 	}
 	if !ptr.Deref(class.AllowVolumeExpansion, false) {
-		s.unexpandable = append(s.unexpandable, fmt.Sprintf(
+		s.wrongSizes = append(s.wrongSizes, fmt.Sprintf(
 			"PersistentVolumeClaim %s is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", claim.Name, size))
 		return nil
 	}
 	return s.changeClaim(ctx, claim, func(claim *corev1.PersistentVolumeClaim) {
-		claim.Spec.Resources.Requests[corev1.ResourceStorage] = requestFor(claim, size)
+		claim.Spec.Resources.Requests[corev1.ResourceStorage] = quota.Request(size, claim.Spec.VolumeMode)
 	})
-}
-
-// requestFor adds the room that CDI reserves by default when it creates a disk as a file.
-func requestFor(claim *corev1.PersistentVolumeClaim, size *resource.Quantity) resource.Quantity {
-	const overheadPercent, mebibyte = 6, 1 << 20
-	if ptr.Deref(claim.Spec.VolumeMode, "") == corev1.PersistentVolumeBlock {
-		return *size
-	}
-	mebibytes := size.Value() / mebibyte * (100 + overheadPercent) / 100
-	return *resource.NewQuantity(mebibytes*mebibyte, resource.BinarySI)
 }

@@ -106,9 +106,12 @@ func (s *scope) ownDisks() (all []client.Object) {
 
 // ownsVolume reports whether this control plane has created the DataVolume, or was given one that another created.
 func (s *scope) ownsVolume(v *cdiv1.DataVolume) bool {
-	isBlank := v.Spec.Source != nil && v.Spec.Source.Blank != nil
-	isCreated := v.Annotations[member.RecordAnnotation] == member.BlankRecord(s.Plane.UID)
-	return isBlank && (isCreated || s.wasGiven(v, member.AssignmentOf(s.Claims[v.Name])))
+	isOfControlPlane := isBlank(&v.Spec) || isImport(v)
+	return isOfControlPlane && (s.hasCreated(v) || s.wasGiven(v, member.AssignmentOf(s.Claims[v.Name])))
+}
+
+func (s *scope) hasCreated(v *cdiv1.DataVolume) bool {
+	return v.Annotations[member.RecordAnnotation] == member.BlankRecord(s.Plane.UID)
 }
 
 // ownsClaim reports whether the claim was given to the control plane for a disk that it would create, and no DataVolume

@@ -31,15 +31,19 @@ type candidate struct {
 	absent, deleting, surplus bool
 	// oldTemplate and oldVMI are true if the VM or the VMI has an outdated revision.
 	oldTemplate, oldVMI bool
-	// restart is true if the VMI is listed in [markers.Restart].
-	restart bool
+	// restart is true if the VMI is listed in [markers.Restart], and hung if health.restartAfter applies to it.
+	restart, hung bool
 	// lostAddresses is true if it is healthy but has none of its known addresses.
 	lostAddresses bool
+	// lacksUserData is true if its only hindrance is the Secret that it has had so far.
+	lacksUserData bool
 	// blocker is why the rollout should not restart it although quorum may allow that, or "".
 	blocker string
 }
 
-func (c candidate) isOutdated() bool { return !c.deleting && (c.oldTemplate || c.oldVMI || c.restart) }
+func (c candidate) isOutdated() bool {
+	return !c.deleting && (c.oldTemplate || c.oldVMI || c.restart || c.hung)
+}
 
 type verb string
 
@@ -61,6 +65,8 @@ type step struct {
 	member          *quorum.Member
 	budget          budget
 	reason, message string
+	// unattended is true for an eviction that nobody has asked for.
+	unattended bool
 }
 
 // next returns the next step. The PDB comes first: it must count a member from before its creation until it is gone.
@@ -148,6 +154,10 @@ func (r *rollout) updateStep(c candidate) step {
 	if !c.oldVMI {
 		s.message = c.Name + " is restarting on request"
 	}
+	isUnattended := c.hung && !c.oldVMI && !c.restart
+	if isUnattended {
+		s.message = c.Name + " hangs and is restarting"
+	}
 	switch reason := r.updateBlocker(c); {
 	case reason != "":
 		s.message = c.Name + " is waiting: " + reason
@@ -162,7 +172,7 @@ func (r *rollout) updateStep(c candidate) step {
 		s.reason = v1alpha1.ReasonRestartRequired
 		s.message = c.Name + " cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
 	case c.MayVote():
-		s.verb = evict
+		s.verb, s.unattended = evict, isUnattended
 	}
 	return s
 }
@@ -178,6 +188,9 @@ func (r *rollout) updateBlocker(c candidate) string {
 	blocker := r.group.Blocker(c.Member)
 	if r.needsDowntime() { // it gets the template, and the user restarts it
 		blocker = c.Hindrance
+	}
+	if c.lacksUserData && strings.HasSuffix(blocker, c.Hindrance) { // it restarts with the spec's Secret, which c.blocker covers
+		blocker = ""
 	}
 	switch c.Phase {
 	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled: // the change may be the fix

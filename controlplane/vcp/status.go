@@ -31,7 +31,9 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 		s.progressing(next), compliant, s.etcdVerified())
 	for i, m := range s.group.Members {
 		m.Evidence.Remember(&status.Members[i], m.VM)
+		status.Members[i].Disks = slices.DeleteFunc(slices.Clone(status.Members[i].Disks), func(d v1alpha1.MemberDisk) bool { return s.isDiscarded(m, d.Name) })
 		status.Members[i].KnownAddresses = s.knownAddresses(m, next)
+		status.Members[i].RestartedInstance = restartedInstance(m, next)
 	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil
@@ -71,6 +73,7 @@ func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 	status := v1alpha1.MemberStatus{
 		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
 		Agentless: m.Agentless, Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
+		HungSince: apiTime(m.HungSince), UserDataProblem: s.userDataProblem(m),
 	}
 	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.Instance) {
 		status.LastDisruption = apiTime(s.now)
@@ -121,7 +124,11 @@ func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 			s.recordEvent(plane, eventType(isWarning(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
 		}
 	}
-	for _, m := range s.group.Members {
+	for i, m := range s.group.Members {
+		if chosen := plane.Status.Members[i].RestartedInstance; chosen != "" && chosen != s.previousStatus(m.Name).RestartedInstance {
+			s.recordEvent(plane, corev1.EventTypeWarning, "RestartHungMember",
+				fmt.Sprintf("%s is restarted, because it has hung for longer than health.restartAfter (%s): %s", m.Name, plane.Spec.Health.RestartAfter, m.Problem))
+		}
 		if s.previousStatus(m.Name).Phase != m.Phase {
 			warning := slices.Contains([]v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}, m.Phase)
 			s.recordEvent(plane, eventType(warning), memberReason(m.Phase), s.group.Describe(m, time.Time{}))

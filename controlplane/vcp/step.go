@@ -3,6 +3,7 @@ package vcp
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -29,6 +30,9 @@ func (s *scope) newRollout() *rollout {
 			c.oldTemplate = vmpolicy.Revision(m.VM) != revision
 			c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
 			c.restart, c.lostAddresses = vmpolicy.RestartRequested(s.Plane, m.Instance), s.hasLostAddresses(m)
+			c.hung = s.isDueForRestart(m)
+			problem := m.Evidence.Previous.UserDataProblem
+			c.lacksUserData = problem != "" && strings.HasPrefix(m.Hindrance, problem)
 			c.blocker = s.restartBlocker(m)
 		}
 		r.members = append(r.members, c)
@@ -47,15 +51,23 @@ func (s *scope) restartBlocker(m *quorum.Member) string {
 	case m.Pod == nil:
 		return "its launcher pod was not found"
 	default:
-		return ""
+		return s.userDataBlocker(m)
 	}
+}
+
+// prepareRestart reports whether a write has to precede the restart. That write triggers the next reconcile.
+func (s *scope) prepareRestart(ctx context.Context, next *step) (mustWait bool, err error) {
+	if next.unattended && !isChosenForRestart(next.member) {
+		return true, nil // the status records the choice
+	}
+	return s.applyDefaults(ctx, next.member)
 }
 
 // applyStep performs the step's write. A denied eviction is not an error; it changes the step's message.
 func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
 	if next.verb == evict || next.verb == discard {
-		if changed, err := s.applyDefaults(ctx, next.member); changed || err != nil {
-			return err // the change of the VM triggers the next reconcile
+		if mustWait, err := s.prepareRestart(ctx, next); mustWait || err != nil {
+			return err
 		}
 	}
 	switch next.verb {

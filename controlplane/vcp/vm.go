@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net"
 	"slices"
 	"strconv"
 	"strings"
@@ -27,7 +26,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// desiredVMs builds the declared members without cluster capabilities, which do not affect drift.
+// desiredVMs builds the declared members without cluster capabilities, which do not affect whether a VM has drifted.
 func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1.VirtualMachine, error) {
 	all := map[string]*kubevirtv1.VirtualMachine{}
 	taken := map[string]bool{}
@@ -47,20 +46,25 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 	return all, nil
 }
 
-// prepareVM checks a member's MAC addresses, ensures its disks and builds its VM for this cluster.
+// prepareVM checks a member's MAC addresses, ensures its disks and builds its VM.
 func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.VirtualMachine, error) {
+	if err := s.checkMACs(ctx, s.desired[name]); err != nil {
+		return nil, err
+	}
+	if err := s.ensureVolumes(ctx, name); err != nil {
+		return nil, err
+	}
+	return s.buildVM(ctx, name)
+}
+
+// buildVM returns a member's VM for this cluster.
+func (s *scope) buildVM(ctx context.Context, name string) (*kubevirtv1.VirtualMachine, error) {
 	var kubeVirts kubevirtv1.KubeVirtList
 	var classes storagev1.StorageClassList
 	if err := s.Client.List(ctx, &kubeVirts); err != nil {
 		return nil, err
 	}
 	if err := s.Client.List(ctx, &classes); err != nil {
-		return nil, err
-	}
-	if err := s.checkMACs(ctx, s.desired[name]); err != nil {
-		return nil, err
-	}
-	if err := s.ensureVolumes(ctx, name); err != nil {
 		return nil, err
 	}
 	var capabilities vmpolicy.Capabilities
@@ -76,6 +80,18 @@ func (s *scope) prepareVM(ctx context.Context, name string) (*kubevirtv1.Virtual
 	}
 	s.spreadDisks(vm, classes.Items)
 	return vm, nil
+}
+
+// driftOf returns the patch that gives a VM the spec's template, in terms that this cluster accepts.
+func (s *scope) driftOf(ctx context.Context, vm *kubevirtv1.VirtualMachine) ([]vmpolicy.Operation, error) {
+	if len(vmpolicy.Drift(s.desired[vm.Name], vm)) == 0 { // the usual case, for which the capabilities do not matter
+		return nil, nil
+	}
+	want, err := s.buildVM(ctx, vm.Name)
+	if err != nil {
+		return nil, err
+	}
+	return vmpolicy.Drift(want, vm), nil
 }
 
 // createVM creates a VM, or reclaims an existing one.
@@ -160,7 +176,9 @@ func (s *scope) applyDefaults(ctx context.Context, m *quorum.Member) (changed bo
 	}
 	var drift []vmpolicy.Operation
 	if vmpolicy.HasOriginalTemplate(m.VM) && vmpolicy.Revision(m.VM) == vmpolicy.Revision(want) {
-		drift = vmpolicy.Drift(want, m.VM)
+		if drift, err = s.driftOf(ctx, m.VM); err != nil {
+			return false, err
+		}
 	}
 	return s.patchWithDefaults(ctx, m.VM, drift)
 }
@@ -254,7 +272,10 @@ func (s *scope) revertDrift(ctx context.Context, vm *kubevirtv1.VirtualMachine) 
 	if vmpolicy.Revision(want) != vmpolicy.Revision(vm) {
 		return vm, nil
 	}
-	drift := vmpolicy.Drift(want, vm)
+	drift, err := s.driftOf(ctx, vm)
+	if err != nil {
+		return nil, err
+	}
 	if len(drift) > 0 && vmpolicy.HasOriginalTemplate(vm) { // its template waits for a restart
 		drift = slices.DeleteFunc(drift, func(o vmpolicy.Operation) bool { return !strings.HasPrefix(o.Path, "/metadata/labels/") })
 	}
@@ -272,35 +293,4 @@ func (s *scope) writeMissingDefaults(ctx context.Context, vm *kubevirtv1.Virtual
 		return nil, err
 	}
 	return s.patchVM(ctx, vm, defaults.Patch(want, vm))
-}
-
-// macsOf returns a VM's MAC addresses, except those behind masquerade.
-func macsOf(vm *kubevirtv1.VirtualMachine) (all []string) {
-	if template := vm.Spec.Template; template != nil {
-		for _, nic := range template.Spec.Domain.Devices.Interfaces {
-			if mac, err := net.ParseMAC(nic.MacAddress); err == nil && nic.Masquerade == nil {
-				all = append(all, mac.String())
-			}
-		}
-	}
-	return all
-}
-
-// checkMACs looks for duplicates only among members in the same namespace, so that another tenant cannot block
-// creation. Preflight checks all other VMs.
-func (s *scope) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) error {
-	var all kubevirtv1.VirtualMachineList
-	err := s.Client.List(ctx, &all, client.InNamespace(want.Namespace), client.UnsafeDisableDeepCopy)
-	users := map[string][]string{}
-	for i := range all.Items {
-		for _, mac := range macsOf(&all.Items[i]) {
-			users[mac] = append(users[mac], all.Items[i].Name)
-		}
-	}
-	for _, mac := range macsOf(want) {
-		if len(users[mac]) > 0 && !slices.Contains(users[mac], want.Name) {
-			return provisionError{v1alpha1.ReasonMACAddressTaken, slices.Min(users[mac]) + " already uses MAC address " + mac}
-		}
-	}
-	return err
 }

@@ -83,7 +83,7 @@ func (a *assessment) token() string {
 	return fmt.Sprintf("%.5x", sha256.Sum256(subject))
 }
 
-// NeedsCreation reports whether the controller should create a blank disk with this claim name, unless that name is
+// NeedsCreation reports whether the controller should create a new disk with this claim name, unless that name is
 // taken. It is false for a disk whose claim has a record, and for a lost one without a confirmation.
 func (e *Evidence) NeedsCreation(claimName string) bool {
 	if e.Replacing { // the old VM must not take the new disks
@@ -111,7 +111,7 @@ func (e *Evidence) Consequences() []string {
 		}
 		switch d.Fault {
 		case Missing:
-			all = append(all, "gets a blank disk, because "+d.String())
+			all = append(all, "gets "+e.describeNewDisk(d)+", because "+d.String())
 		case Replaced:
 			all = append(all, "keeps its disk, although "+d.String())
 		case Restored:
@@ -120,4 +120,20 @@ func (e *Evidence) Consequences() []string {
 		}
 	}
 	return all
+}
+
+func (e *Evidence) describeNewDisk(d *Disk) string {
+	switch plane := e.objects.Plane; {
+	case !d.isRoot || !HasImage(plane):
+		return "a blank disk"
+	case plane.Spec.UserData != nil:
+		return "a new disk from the image, and runs its user data, which must join the existing cluster"
+	default:
+		return "a new disk from the image, without its data"
+	}
+}
+
+// HasImage reports whether the control plane's new root disks start from an image.
+func HasImage(plane *v1alpha1.VirtualizedControlPlane) bool {
+	return plane.Spec.RootDisk.Source != nil || plane.Spec.RootDisk.SourceRef != nil
 }

@@ -21,6 +21,8 @@ type Disk struct {
 	Fault Fault
 	// Destination is the claim that a storage migration has yet to copy the disk to, or "".
 	Destination string
+	// Unpopulated is true while CDI has yet to finish a claim that the controller has asked for. It has never held data.
+	Unpopulated bool
 
 	isRoot bool
 	// specClaim is the claim that the spec names, if the member has no VM and its next one gets another.

@@ -70,6 +70,9 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	}
 	a.Disks = o.disks()
 	for i := range a.Disks {
+		a.findClaim(&a.Disks[i])
+	}
+	for i := range a.Disks { // this needs the root disk's claim
 		a.observeDisk(&a.Disks[i])
 	}
 	if a.isPlain() {
@@ -94,8 +97,6 @@ func (a *assessment) applyRecords() {
 }
 
 func (a *assessment) observeDisk(d *Disk) {
-	a.findClaim(d)
-	d.record = recordOf(d.Claim)
 	// The leftovers of a deleted control plane say nothing about the member that follows it.
 	isLeftover := d.IsTerminating() && a.VM == nil && a.Previous.VM == ""
 	if d.Claim != nil && !isLeftover {
@@ -103,7 +104,7 @@ func (a *assessment) observeDisk(d *Disk) {
 	}
 }
 
-// findClaim sets the disk's claim, and the one that is known from before.
+// findClaim sets the disk's claim with its record, and the one that is known from before.
 func (a *assessment) findClaim(d *Disk) {
 	if i := slices.IndexFunc(a.Previous.Disks, func(known v1alpha1.MemberDisk) bool { return known.Name == d.Name }); i >= 0 {
 		d.known = a.Previous.Disks[i]
@@ -115,6 +116,8 @@ func (a *assessment) findClaim(d *Disk) {
 		}
 	}
 	d.Claim = a.Claims[d.ClaimName]
+	d.record = recordOf(d.Claim)
+	d.Unpopulated = !a.isRunning() && IsUnpopulated(d.Claim)
 	stored := decodeAssignment(d.Claim)
 	d.hasNewerAssignment = stored.Version > assignmentVersion
 	if stored.isValidFor(d.ClaimName) && stored.Member == a.Name {
@@ -146,7 +149,7 @@ func (a *assessment) currentRecord(d *Disk) Record {
 	if a.VM != nil {
 		r.For = a.VM.UID
 	}
-	if r.State == Blank && a.hasRun() {
+	if r.State == Blank && a.hasRun() && !d.Unpopulated {
 		if !a.runsFirstGuest() {
 			return Record{State: Used} // nobody saw when the first one ran, or what it did
 		}
@@ -165,9 +168,24 @@ func (a *assessment) installDeadline(r Record) time.Time {
 	return r.Since.Add(a.Plane.Spec.Health.InstallTimeout.Value())
 }
 
-// hasRun reports whether the VM was ever started. KubeVirt sets observedGeneration from the first VMI and keeps it.
+// hasRun reports whether the VM may have run a guest. KubeVirt sets observedGeneration from the first VMI and keeps it.
 func (a *assessment) hasRun() bool {
-	return a.VMI != nil || a.VM != nil && (a.VM.Status.Created || a.VM.Status.ObservedGeneration > 0)
+	wasStarted := a.VMI != nil || a.VM != nil && (a.VM.Status.Created || a.VM.Status.ObservedGeneration > 0)
+	return wasStarted && !a.awaitsFirstRootDisk()
+}
+
+// awaitsFirstRootDisk reports whether the VM has never had a root disk to run on, as while the import of its image fails.
+func (a *assessment) awaitsFirstRootDisk() bool {
+	root := a.first(func(d Disk) bool { return d.isRoot })
+	wasBlank := a.Previous.Data == v1alpha1.DataBlank || a.replaced
+	if root == nil || !wasBlank || !a.isOwnVM() || a.isRunning() {
+		return false
+	}
+	isListed := root.known.Name != ""
+	if root.Claim == nil {
+		return !isListed
+	}
+	return root.Unpopulated && (!isListed || root.known.UID == root.Claim.UID)
 }
 
 // runsFirstGuest reports whether there is a VMI, and the server has recorded nothing that ran before its present guest.

@@ -10,6 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
@@ -33,7 +34,7 @@ func (a *assessment) recall() {
 		return
 	}
 	a.Previous = a.status()
-	a.listed = slices.Contains(strings.Split(a.Plane.Annotations[UsedAnnotation], ","), a.Name)
+	a.listed = slices.Contains(strings.Split(a.Plane.Annotations[UsedAnnotation], ","), a.Name) || a.mayBeForgotten()
 	r, _ := ReplacementOf(a.Plane) // a malformed record is no consent
 	if r == nil || r.Member != a.Name {
 		return
@@ -42,6 +43,25 @@ func (a *assessment) recall() {
 	if !a.Replacing && (a.Previous.VM == r.VM || a.Previous.VM == "" && r.Stage == StageDeleting) {
 		a.Previous, a.listed, a.replaced = v1alpha1.MemberStatus{}, false, true
 	}
+}
+
+// mayBeForgotten reports whether the control plane was created again around another member's installed disk. This member
+// was then probably installed too, and its disks are lost or yet to be restored. A blank disk in their place does no harm, but
+// an image would start a second cluster.
+func (a *assessment) mayBeForgotten() bool {
+	if !HasImage(a.Plane) || a.VM != nil || a.Previous.VM != "" {
+		return false
+	}
+	for _, claim := range a.Claims {
+		assignment := AssignmentOf(claim)
+		index := vmpolicy.IndexOf(a.Plane, assignment.Member)
+		isOfDeclaredMember := index >= 0 && index < int(a.Plane.Spec.Replicas)
+		isRetained := assignment.AcceptedBy != a.Plane.UID && claim.DeletionTimestamp == nil
+		if isOfDeclaredMember && isRetained && recordOf(claim).State == Installed {
+			return true
+		}
+	}
+	return false
 }
 
 // wasUsed reports whether the control plane remembers that the member may contain data.

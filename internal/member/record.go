@@ -81,6 +81,11 @@ func (r Record) String() string {
 // isUsed reports whether the record proves that the disk, or the one that it was copied from, has held data.
 func (r Record) isUsed() bool { return r.State == Used || r.State == Installed }
 
+// IsUnpopulated reports whether CDI has yet to finish a claim that a controller has asked for. claim may be nil.
+func IsUnpopulated(claim *corev1.PersistentVolumeClaim) bool {
+	return recordOf(claim).State == Blank && claimFields(claim).AwaitsPopulation()
+}
+
 // HasBlankRecord reports whether a claim still says that no guest has run on it.
 func (e *Evidence) HasBlankRecord() bool {
 	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.record.State == Blank })
@@ -94,6 +99,7 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 	}
 	next := d.current
 	switch {
+	case d.Unpopulated && next.State == Blank && !leaving: // also if the member is installed on its other disks
 	case e.Installed && d.isRoot:
 		next = Record{State: Installed, Volume: d.Claim.Spec.VolumeName}
 	case e.Installed, next.isUsed():

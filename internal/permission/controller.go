@@ -27,10 +27,13 @@ const controllerRoles = "base/controller/rbac.yaml"
 const ControllerNamespaceRole = "kubevirt-redfish-controller-namespace"
 
 // RequiredByController reports whether the controller cannot work without a permission of its two main roles. Events
-// and the detection of other operators' drains are optional.
+// and the detection of other operators' drains are optional. So is what only images and OpenShift's SCC check need: a
+// condition shows that denial, and the roles of earlier releases lack it.
 func RequiredByController(p Permission) bool {
 	listsAllLeases := p.Resource == "leases" && p.Verb == "list" && p.Name == ""
-	return p.Resource != "events" && p.Resource != "machineconfigpools" && !listsAllLeases
+	sealsImports := p.Resource == "datavolumes" && p.Verb == "patch"
+	isOptional := slices.Contains([]string{"events", "machineconfigpools", "datasources", "securitycontextconstraints"}, p.Resource)
+	return !isOptional && !listsAllLeases && !sealsImports
 }
 
 // need is a permission in a namespace, or in all of them.

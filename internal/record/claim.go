@@ -14,16 +14,24 @@ const (
 	// importSourceAnnotation is "none" for a blank disk. CDI leaves it out when it uses a volume populator.
 	importSourceAnnotation  = "cdi.kubevirt.io/storage.import.source"
 	importerPhaseAnnotation = "cdi.kubevirt.io/storage.pod.phase"
+	// contentTypeAnnotation is on every claim that CDI creates.
+	contentTypeAnnotation = "cdi.kubevirt.io/storage.contentType"
+	// cloneRequestAnnotation names the source of a clone, likewise only without a volume populator.
+	cloneRequestAnnotation = "k8s.io/CloneRequest"
 	// staticVolumeAnnotation makes CDI take a PersistentVolume that is reserved for the claim as it is.
 	staticVolumeAnnotation = "cdi.kubevirt.io/storage.checkStaticVolume"
 )
 
+// PrePopulatedAnnotation on a DataVolume keeps CDI from creating and populating its claim.
+const PrePopulatedAnnotation = "cdi.kubevirt.io/storage.prePopulated"
+
 // restoreAnnotations are set on a claim by KubeVirt's restore controller, and by backup tools to tell CDI that it has its data.
-var restoreAnnotations = []string{"restore.kubevirt.io/name", "cdi.kubevirt.io/storage.populatedFor", "cdi.kubevirt.io/storage.prePopulated"}
+var restoreAnnotations = []string{"restore.kubevirt.io/name", "cdi.kubevirt.io/storage.populatedFor", PrePopulatedAnnotation}
 
 // ClaimKeys lists the labels and annotations that the methods of [Claim] read.
 var ClaimKeys = append([]string{
 	VeleroRestoreLabel, creatorLabel, provisionerAnnotation, importSourceAnnotation, importerPhaseAnnotation,
+	contentTypeAnnotation, cloneRequestAnnotation,
 }, restoreAnnotations...)
 
 // Claim holds the fields of a PersistentVolumeClaim that tell where its content comes from.
@@ -42,6 +50,17 @@ func (c Claim) IsRestored() bool {
 
 func isMarkedRestored(annotations map[string]string) bool {
 	return slices.ContainsFunc(restoreAnnotations, func(key string) bool { return annotations[key] != "" })
+}
+
+// AwaitsPopulation reports whether CDI has yet to finish the claim of a DataVolume. KubeVirt starts no guest on it until then.
+func (c Claim) AwaitsPopulation() bool {
+	isRestored := isMarkedRestored(c.Annotations) || c.Labels[VeleroRestoreLabel] != ""
+	if c.Annotations[contentTypeAnnotation] == "" || isRestored {
+		return false
+	}
+	// A volume populator binds the claim last. Without one, a pod writes to the bound claim.
+	isWrittenInPlace := c.Annotations[importSourceAnnotation] != "" || c.Annotations[cloneRequestAnnotation] != ""
+	return c.VolumeName == "" || isWrittenInPlace && c.Annotations[importerPhaseAnnotation] != "Succeeded"
 }
 
 // ClaimOrigin is all that [Disk.BeganEmpty] needs to know of a claim. The zero value is one that does not exist.

@@ -56,6 +56,8 @@ type UnusedDisks struct {
 	Claims map[string]string `json:"claims"`
 	// Until is the deadline of the first installation. If it is zero, the VM must never have started.
 	Until time.Time `json:"until,omitzero"`
+	// Image is true if the root disk has an image instead of being blank, so that it can boot.
+	Image bool `json:"image,omitempty"`
 }
 
 // MemberPhase repeats v1alpha1.MemberPhase, which the server must not import.

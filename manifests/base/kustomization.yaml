@@ -10,6 +10,7 @@ resources:
   - controller/user-roles.yaml
   - controller/secret-policy.yaml
   - controller/claim-policy.yaml
+  - controller/source-policy.yaml
   - controller/pod-policy.yaml
   - controller/vm-policy.yaml
   - controller/cluster-policy.yaml

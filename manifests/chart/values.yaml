@@ -141,7 +141,10 @@ controller:
   namespaces: []
   # Where installers reach the server, as https://HOST[:PORT]. If empty, it follows from expose.
   bmcURL: ""
-  # The API servers' CIDRs. If set, the NetworkPolicy lets only them reach the eviction guard.
+  # If set, the NetworkPolicy lets only these CIDRs reach the eviction guard, which fails open for any other caller. With an
+  # overlay network, as on RKE2, an API server on another node calls from that node's pod-network address. Cilium by default,
+  # and OVN-Kubernetes, do not match nodes by CIDR. Check with `doctor` against each API server: one that shares a node with a
+  # replica can pass alone.
   apiServerCIDRs: []
   # With one replica there is no PodDisruptionBudget, and the eviction guard is down while its pod moves.
   replicas: 2

@@ -60,6 +60,8 @@ type env struct {
 	proxy      *apiProxy
 	guard      string
 	controller *harness.Process
+	// metrics reaches the replica that was started last.
+	metrics harness.Client
 }
 
 // installed has the labs on which the manifests are applied.

@@ -2,7 +2,6 @@ package controlplane
 
 import (
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,8 +14,7 @@ import (
 var printedPatch = regexp.MustCompile(`(?m)kubectl (patch .* -p) '(.*)'$`)
 
 func TestPreflightsCommandsFixWhatItReports(t *testing.T) {
-	profiles := platform.Profiles()
-	s := newSite(t, profiles[slices.IndexFunc(profiles, func(p platform.Profile) bool { return p.Name == "harvester" })])
+	s := newSite(t, platform.Named("harvester"))
 	s.kubectl("patch", "kubevirt", "kubevirt", "-n", "kubevirt", "--type", "merge", "-p", string(s.json(`spec: {configuration: {
 	  virtualMachineOptions: {disableSerialConsoleLog: {}},
 	  developerConfiguration: {featureGates: [HotplugVolumes, Sidecar], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}`))).succeeds()

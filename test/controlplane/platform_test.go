@@ -17,6 +17,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
+const onMachineNetwork = "networks: [{name: machines, networkAttachmentDefinition: machines}]"
+
 // site is a namespace on one platform, with a server and a controller.
 type site struct {
 	bmc
@@ -52,7 +54,7 @@ func TestPlatforms(t *testing.T) {
 }
 
 func (s site) operateControlPlane(t *testing.T) {
-	p := s.createPlane("cp", "{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '"+s.URL+"'}, dataDisks: [{name: etcd, size: 1Gi}]}")
+	p := s.createPlane("cp", "{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '"+s.URL+"'}, dataDisks: [{name: etcd, size: 1Gi}]}", onMachineNetwork)
 	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	for i := range 3 {
 		s.waitSystem(p.waitPhase(i, v1alpha1.MemberOff).Name, `"MayHoldData":false`)

@@ -215,11 +215,14 @@ func (e *env) diskDenials() map[string]denial {
 		ours   = "name: cp-0-root, " + ourLabels
 		claim  = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s}, spec: {storageClassName: absent, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
 	)
-	data := e.create(claim, "data")
+	const requested = ours + ", annotations: {kubevirt-redfish.io/disk-request: a.b}"
+	data, disk := e.create(claim, "data"), e.create(volume, "name: disk, "+ourLabels, blank, "")
 	return map[string]denial{
 		"create a foreign DataVolume": {e.creation(volume, "name: a", blank, ""), "datavolumes: the labels"},
 		"clone a claim":               {e.creation(volume, ours, clone, ""), "datavolumes: source is blank"},
 		"import an image":             {e.creation(volume, ours, "{http: {url: 'http://127.0.0.1:1/a.iso'}}", ""), "datavolumes: source is blank"},
+		"ask for an upload":           {e.creation(volume, requested, "{upload: {}}", ""), "datavolumes: a source that rootDisk can have"},
+		"change a DataVolume":         {e.change(disk, "metadata: {annotations: {cdi.kubevirt.io/allowClaimAdoption: 'true'}}"), "datavolumes: only to mark it"},
 		"bind an existing volume":     {e.creation(volume, ours, blank, "volumeName: a"), "datavolumes: an existing volume"},
 		"adopt a claim":               {e.creation(volume, ours+", annotations: {cdi.kubevirt.io/allowClaimAdoption: 'true'}", blank, ""), "datavolumes: an annotation"},
 		"delete a foreign DataVolume": {e.deletion(e.create(volume, "name: foreign", blank, "")), "datavolumes: the labels"},

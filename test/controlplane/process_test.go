@@ -32,6 +32,8 @@ type apiProxy struct {
 	writes, forbidden harness.Log
 	// failAfterWrite starts an outage after the next write commits and before its response is delivered.
 	failAfterWrite atomic.Bool
+	// expectsQuotaDenials lets a ResourceQuota deny requests.
+	expectsQuotaDenials atomic.Bool
 }
 
 func (e *env) newProxy(namespace, account string) *apiProxy {
@@ -66,7 +68,9 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
 	switch {
 	case response.StatusCode == http.StatusForbidden:
-		if body, _ := io.ReadAll(response.Body); !transientDenial.Match(body) {
+		body, _ := io.ReadAll(response.Body)
+		isExpected := p.expectsQuotaDenials.Load() && bytes.Contains(body, []byte("exceeded quota"))
+		if !isExpected && !transientDenial.Match(body) {
 			_, _ = fmt.Fprintln(&p.forbidden, r.Method, r.URL.Path, string(body))
 		}
 		return errors.New("forbidden")
@@ -97,6 +101,7 @@ func (e *env) startReplica(guard string, args ...string) *harness.Process {
 	e.Helper()
 	r := e.launchReplica(harness.Product(e), guard, args...)
 	e.eventually("the controller is ready", func() bool { return r.IsReady(e) || e.proxy.down.Load() })
+	e.metrics = r.Metrics
 	return r.Process
 }
 

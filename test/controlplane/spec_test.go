@@ -64,7 +64,7 @@ var effects = map[string][]struct{ spec, path, want string }{
 
 func TestEachFieldHasItsEffect(t *testing.T) {
 	lab := newEnv(t)
-	covered := "health: cluster: deletionPolicy: secretNames: resetProtection: members: deletionProtection: paused: allowDowntime:" // these have tests of their own
+	covered := "health: cluster: deletionPolicy: secretNames: resetProtection: members: deletionProtection: paused: allowDowntime: source: sourceRef: userData:" // these have tests of their own
 	for name, rows := range effects {
 		var parts []string
 		for _, row := range rows {
@@ -123,6 +123,11 @@ func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 		"an address for each member":      e.manifest("a", "networks: [{name: a, macAddresses: ['02:00:5e:00:53:01']}]"),
 		"macAddresses[0]":                 e.manifest("a", "{replicas: 1, networks: [{name: a, macAddresses: ['01:00:5e:00:53:01']}]}"),
 		"or one for each":                 e.manifest("a", "bmc: {secretNames: [a, b]}"),
+		"userData.secretNames needs":      e.manifest("a", "userData: {secretNames: [a, b]}"),
+		"only rootDisk takes a source":    e.manifest("a", "dataDisks: [{name: a, source: {pvc: {name: a}}}]"),
+		"either source or sourceRef":      e.manifest("a", "rootDisk: {source: {pvc: {name: a}}, sourceRef: {name: a}}"),
+		"at most 1 item":                  e.manifest("a", "rootDisk: {source: {pvc: {name: a}, snapshot: {name: a}}}"),
+		"must start with http://":         e.manifest("a", "rootDisk: {source: {http: {url: images.example.com/a}}}"),
 		"must be an IP address":           e.manifest("a", "cluster: {apiVIPs: [api]}"),
 		"exactly one of hosts":            maintenance(""),
 		"if and only if until is Elapsed": maintenance("hosts: [a], hold: {duration: 1m}"),
@@ -149,9 +154,9 @@ func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 	p, m := e.createPlane("cp", "{replicas: 1, dataDisks: [{name: etcd}]}"), e.maintain("hosts: [nowhere]")
 	require.Equal(t, "node nowhere not found", m.waitEnded(v1alpha1.MaintenanceFailed).Message)
 	for change, o := range map[string]client.Object{
-		"rootDisk: {size: 1Gi}": p.object(), "dataDisks: [{name: etcd, size: 1Gi}]": p.object(), "architecture: arm64": p.object(), "hosts: [other]": m.object(),
+		"architecture: arm64": p.object(), "hosts: [other]": m.object(),
 	} {
-		require.Regexp(t, "cannot be changed|cannot shrink", e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))))
+		require.ErrorContains(t, e.client.Patch(e.ctx(), o, client.RawPatch(types.MergePatchType, e.json("spec: {"+change+"}"))), "cannot be changed")
 	}
 }
 
@@ -165,11 +170,11 @@ func TestDiskCanGrowAndChangeItsClassAndModes(t *testing.T) {
 	}{
 		{"old", "new, volumeMode: Block", true},
 		{"1Gi", "2Gi", true},
-		{"1Gi", "1G", false},
+		{"1Gi", "1G", true},
 		{"claimName: os", "claimName: other", false},
 		{", {claimName: wal}", "", false},
-		{"hostname: a", "hostname: b", false},
-		{"{name: b}", "{name: b, template: {spec: {hostname: b}}}", false},
+		{"hostname: a", "hostname: b", true},
+		{"{name: b}", "{name: b, template: {spec: {hostname: b}}}", true},
 		{"{name: b}", "{name: c}", false},
 		{members, "members: null", false},
 	} {
@@ -177,7 +182,7 @@ func TestDiskCanGrowAndChangeItsClassAndModes(t *testing.T) {
 		if err := e.client.Patch(e.ctx(), adopted.object(), patch, client.DryRunAll); c.allowed {
 			require.NoError(t, err, c.to)
 		} else {
-			require.Regexp(t, "cannot be changed|cannot shrink", err, c.to)
+			require.ErrorContains(t, err, "cannot be changed", c.to)
 		}
 	}
 

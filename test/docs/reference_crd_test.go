@@ -13,9 +13,13 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// kubernetesTypes names the fields whose types Kubernetes documents.
+// kubernetesTypes names the fields whose types Kubernetes or CDI documents.
 var kubernetesTypes = map[string]string{
 	"conditions":                "list of Condition",
+	"gcs":                       "DataVolumeSourceGCS",
+	"http":                      "DataVolumeSourceHTTP",
+	"registry":                  "DataVolumeSourceRegistry",
+	"s3":                        "DataVolumeSourceS3",
 	"hostSelector":              "LabelSelector",
 	"tolerations":               "list of Toleration",
 	"topologySpreadConstraints": "list of TopologySpreadConstraint",
@@ -73,6 +77,9 @@ func TestCRDReferenceIsCurrent(t *testing.T) {
 func (f crdField) writeRows(t *testing.T, out *strings.Builder, prefix string) {
 	for _, key := range slices.Sorted(maps.Keys(f.Properties)) {
 		field := f.Properties[key]
+		if strings.HasPrefix(key, "source") && prefix != "rootDisk." { // the other disks share its type, but reject a source
+			continue
+		}
 		if field.Description == "" {
 			t.Errorf("%s%s needs a comment in controlplane/v1alpha1", prefix, key)
 		}

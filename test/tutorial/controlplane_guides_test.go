@@ -1,6 +1,10 @@
 package tutorial
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+)
 
 const planGuide = "../../docs/guides/plan-control-plane.md"
 
@@ -13,6 +17,7 @@ func TestLabTutorialGuidesForControlPlanes(t *testing.T) {
 	}{
 		{"plan-control-plane", func(h hosting) { h.follow(Guide{}) }},
 		{"create-control-plane", hosting.followCreate},
+		{"create-from-image", hosting.followImage},
 		{"change-control-plane", hosting.followChange},
 		{"maintain-nodes", hosting.followMaintain},
 		{"recover-member", hosting.followRecover},
@@ -39,6 +44,21 @@ func (h hosting) followCreate() {
 			h.startTarget()
 		},
 	}})
+}
+
+// test/real forms a cluster in this way on real guests.
+func (h hosting) followImage() {
+	h.runStep(planGuide, "kubectl apply")
+	h.run(`echo 'ssh-ed25519 AAAA/+ user' > key.pub`)
+	image := harness.ServeImage(h.t, "os")
+	h.follow(Guide{
+		Skip: map[string]string{"ssh core@": "simulated guests run no kubeadm"},
+		Before: map[string]func(){
+			"kubectl apply": func() {
+				h.run(`sed -i -e 's|https://images.example.com/kubeadm-node.qcow2|%s|' -e 's/^  health:/&\n    stabilization: 1s/' prod.yaml`, image)
+			},
+		},
+	})
 }
 
 func (h hosting) followChange() {
@@ -83,6 +103,10 @@ func (h hosting) followRecover() {
 	h.follow(Guide{
 		Skip: map[string]string{"etcdctl": "simulated guests run no etcd"},
 		Before: map[string]func(){
+			"rolling-restart": func() {
+				h.run(`kubectl annotate vmi prod-0 -n cp1 guest.kubevirt-redfish.io/ready=false`) // a hung guest would take five minutes to stop
+				h.await("members[0].phase", "Unhealthy")
+			},
 			"out-of-service-": func() {
 				h.await("members[0].phase", "Pending")
 				h.run(`kubectl annotate node node-1 guest.kubevirt-redfish.io/node-down-

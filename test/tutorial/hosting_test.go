@@ -71,7 +71,7 @@ var anyMember = regexp.MustCompile(`(?m)^prod-\d:`)
 func (h hosting) follow(g Guide) {
 	h.t.Helper()
 	g.Path = "../../docs/guides/" + filepath.Base(h.t.Name()) + ".md"
-	g.Replace = strings.NewReplacer("./installer.iso", labISO, "./join.iso", labISO)
+	g.Replace = strings.NewReplacer("./installer.iso", labISO, "./join.iso", labISO, "~/.ssh/id_ed25519.pub", "key.pub")
 	if g.Ignore == nil {
 		g.Ignore = generated
 	}

@@ -7,6 +7,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	authorizationv1 "k8s.io/api/authorization/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
 
@@ -65,13 +66,8 @@ func (in *installation) granted(ctx context.Context, account, namespace string, 
 	return granted, nil
 }
 
-// identity returns a ServiceAccount as the API server authenticates it.
-func (in *installation) identity(account string) (user string, groups []string) {
-	return "system:serviceaccount:" + in.namespace + ":" + account, []string{"system:serviceaccounts", "system:serviceaccounts:" + in.namespace, "system:authenticated"}
-}
-
 func (in *installation) review(ctx context.Context, a access) (authorizationv1.SubjectAccessReviewStatus, error) {
-	user, groups := in.identity(a.account)
+	user, groups := install.Identity(in.namespace, a.account)
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, Groups: groups, ResourceAttributes: a.In(a.namespace)}}
 	err := in.client.Create(ctx, review)
 	return review.Status, err

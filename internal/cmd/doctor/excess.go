@@ -55,7 +55,7 @@ func (in *installation) checkLimits(ctx context.Context, w *install.Workload, li
 
 // boundNamespaces returns the namespaces with a RoleBinding for the workload's ServiceAccount or one of its groups.
 func (in *installation) boundNamespaces(w *install.Workload) (namespaces []string) {
-	user, groups := in.identity(w.ServiceAccount())
+	user, groups := install.Identity(in.namespace, w.ServiceAccount())
 	for i := range in.bindings {
 		b := &in.bindings[i]
 		matches := func(s rbacv1.Subject) bool {

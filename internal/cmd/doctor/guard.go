@@ -26,7 +26,8 @@ func (in *installation) checkGuard(ctx context.Context) report {
 	switch err := guard.Probe(ctx, in.client); {
 	case errors.Is(err, guard.ErrUnreachable):
 		return append(r, failed.Because("A dry-run eviction did not reach the guard, so only PodDisruptionBudgets protect control planes.").
-			WithFix(fmt.Sprintf("make sure that the controller runs, and that NetworkPolicy %s/%s and any firewall let the API servers reach its port 9443", in.namespace, controllerName)))
+			WithFix(fmt.Sprintf("make sure that the controller runs, and that NetworkPolicy %s/%s and any firewall let the API servers reach its port 9443; "+
+				"with an overlay network, they may call from their nodes' pod-network addresses", in.namespace, controllerName)))
 	case err != nil:
 		return append(r, in.notChecked(err)...)
 	}

@@ -26,7 +26,7 @@ import (
 const (
 	defaultNamespace = markers.Product
 	serverName       = install.ServerName
-	controllerName   = markers.Product + "-controller"
+	controllerName   = install.ControllerName
 )
 
 // installation holds what several checks need. Each input comes with the error that kept it from being read.

@@ -78,8 +78,21 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 	}
 	return &DrainCheck{
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: c.describePlanes(affected, guardReachable),
-		Warnings: known(append(cluster.Warnings(nodes), trial.warnings()...)),
+		Warnings: known(slices.Concat(cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
 	}, nil
+}
+
+// describeLocalDisks names the members whose disks are on the nodes, also those that do not run.
+func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings []string) {
+	for _, g := range cluster.Groups {
+		for _, m := range g.Members {
+			if host := cluster.Hosts.WithDisksOf(m); slices.Contains(nodes, host) {
+				warnings = append(warnings, fmt.Sprintf("%s has the disks of member %s of %s, which stays down until the node returns; "+
+					"replace the member before you retire or wipe the node", host, m.Name, g))
+			}
+		}
+	}
+	return warnings
 }
 
 // drainBlockers answers for any tool, so it relies only on protection that is known to be installed. guardReachable is nil

@@ -125,7 +125,7 @@ func describeLimitedConnections(groups []*quorum.Group) (warnings []string) {
 	return warnings
 }
 
-// describeUnfinishedChanges names the rollouts that wait for their owner, the disks that cannot grow, and the
+// describeUnfinishedChanges names the rollouts that wait for their owner, what has failed or has no effect, and the
 // replacements in progress.
 func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
 	var planes v1alpha1.VirtualizedControlPlaneList
@@ -133,7 +133,7 @@ func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (war
 		return nil, err
 	}
 	for _, p := range planes.Items {
-		for _, warning := range []string{describeHold(&p), describeUnexpandedDisks(&p), describeReplacement(&p)} {
+		for _, warning := range []string{describeHold(&p), describeProvisioning(&p), describeReplacement(&p)} {
 			if warning != "" && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
 			}
@@ -155,14 +155,14 @@ func describeHold(p *v1alpha1.VirtualizedControlPlane) string {
 	return fmt.Sprintf("changes are on hold (%s); see `kubectl describe vcp -n %s %s`", progressing.Reason, p.Namespace, p.Name)
 }
 
-// describeUnexpandedDisks returns "" unless the Provisioned condition names claims that cannot be expanded.
-func describeUnexpandedDisks(p *v1alpha1.VirtualizedControlPlane) string {
+// describeProvisioning returns the message of the Provisioned condition, such as the cause of a failed import, or a part of
+// the spec that has no effect. A tenant chooses parts of it.
+func describeProvisioning(p *v1alpha1.VirtualizedControlPlane) string {
 	provisioned := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Provisioned)
-	if provisioned == nil || provisioned.Reason != v1alpha1.ReasonProvisioned || provisioned.Message == "" {
+	if provisioned == nil || provisioned.Reason == v1alpha1.ReasonCreating {
 		return ""
 	}
-	return fmt.Sprintf("disks are smaller than the spec, and their storage class does not allow expansion; see `kubectl describe vcp -n %s %s`",
-		p.Namespace, p.Name)
+	return text.Printable(provisioned.Message)
 }
 
 // describeReplacement returns "" unless a replacement is in progress. It shortens the record's texts, which a tenant wrote.

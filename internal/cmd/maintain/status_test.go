@@ -77,10 +77,10 @@ func TestStatusNamesHeldChangesAndGivesNoStaleAdvice(t *testing.T) {
 	require.NotContains(t, out.String(), "kubectl taint")
 }
 
-func TestStatusNamesAControlPlaneWhoseDisksCannotGrow(t *testing.T) {
-	const warning = "cp1/prod: disks are smaller than the spec, and their storage class does not allow expansion; see `kubectl describe vcp -n cp1 prod`"
+func TestStatusSaysWhatHasFailedOrHasNoEffect(t *testing.T) {
 	for provisioned, want := range map[metav1.Condition]bool{
 		{Reason: v1alpha1.ReasonProvisioned, Message: "PersistentVolumeClaim prod-0-root is smaller than 200Gi"}: true,
+		{Reason: v1alpha1.ReasonImportFailed, Message: "failed to populate DataVolume prod-0-root"}:              true,
 		{Reason: v1alpha1.ReasonProvisioned}:                          false,
 		{Reason: v1alpha1.ReasonCreating, Message: "creating prod-0"}: false,
 	} {
@@ -90,7 +90,7 @@ func TestStatusNamesAControlPlaneWhoseDisksCannotGrow(t *testing.T) {
 		c, _ := newRestartRunner(o)
 		r, err := c.Status(t.Context(), Scope{})
 		require.NoError(t, err)
-		require.Equal(t, want, slices.Contains(r.Warnings, warning), provisioned)
+		require.Equal(t, want, slices.Contains(r.Warnings, "cp1/prod: "+provisioned.Message), provisioned)
 	}
 }
 

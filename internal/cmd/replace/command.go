@@ -27,7 +27,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "replace MEMBER",
 		Short: "Destroy a control plane member's VM and disks, and install it again",
 		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
-			"blank disks. The command then boots it from --iso, or lets an installer such as Metal3 provision it, and waits until it is healthy.\n\n" +
+			"new disks. The command starts it from the image in rootDisk, boots it from --iso, or lets an installer such as Metal3 provision it.\n" +
+			"It then waits until the member is healthy.\n\n" +
 			"The other members must hold quorum, and this one must have been removed from etcd. After an interruption, run the command again.",
 		Example:           cmdutil.Example("replace prod-1 -n cp1 --iso ./node.iso"),
 		Args:              f.validate,

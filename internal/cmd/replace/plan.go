@@ -9,6 +9,7 @@ import (
 	"time"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -43,11 +44,7 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if err := s.checkPossible(); err != nil {
 		return err
 	}
-	note, err := checkStorageClasses(ctx, r.client, vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, r.Member.Name)))
-	if err != nil {
-		return err
-	}
-	if err := checkPrivileges(ctx, r.client, want); err != nil {
+	if err := r.checkRecreation(ctx, s, want); err != nil {
 		return err
 	}
 	if err := checkUnshared(ctx, r.client, r.Member, s.oldVolumes(r.record)); err != nil {
@@ -62,17 +59,50 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if err := r.checkBoot(ctx, s); err != nil {
 		return err
 	}
-	return r.Confirm(ctx, strings.TrimSpace(r.warning(s, want)+"\n"+strings.TrimSpace(note+"\n"+r.unchecked)))
+	return r.Confirm(ctx, strings.Join(append([]string{r.warning(s, want)}, r.notes...), "\n"))
+}
+
+// checkRecreation fails if the controller could not create what the command deletes.
+func (r *replacement) checkRecreation(ctx context.Context, s *state, want *kubevirtv1.VirtualMachine) error {
+	if err := s.checkBootDisk(s.oldVM(r.record), want); err != nil {
+		return err
+	}
+	if err := s.checkTemplateDisks(want); err != nil {
+		return err
+	}
+	disks, old := s.newVolumes(want), s.oldVolumes(r.record)
+	// The controller has already created those that took the place of the volumes which an earlier run has deleted.
+	disks = slices.DeleteFunc(disks, func(disk *cdiv1.DataVolume) bool { return s.keepsClaim(disk.Name, r.record) })
+	if err := r.checkStorage(ctx, disks, old); err != nil {
+		return err
+	}
+	for _, disk := range disks {
+		if err := r.checkImage(ctx, disk, old); err != nil {
+			return err
+		}
+	}
+	if err := r.checkUserData(ctx, s); err != nil {
+		return err
+	}
+	return checkPrivileges(ctx, r.client, want)
+}
+
+// noteUnchecked tells the user of a check that could not be made.
+func (r *replacement) noteUnchecked(note string) {
+	r.notes, r.isUnchecked = append(r.notes, note), true
 }
 
 // checkBoot also runs for a resumed replacement, which may have another image, as long as the old VM's BMC can be asked.
-func (r *replacement) checkBoot(ctx context.Context, s *state) (err error) {
+func (r *replacement) checkBoot(ctx context.Context, s *state) error {
 	vm := s.oldVM(r.record)
 	hasDeletedVM := r.saved && (vm == nil || vm.DeletionTimestamp != nil)
 	if r.CheckBoot == nil || hasDeletedVM {
 		return nil
 	}
-	r.unchecked, err = r.CheckBoot(ctx, r.plane)
+	unchecked, err := r.CheckBoot(ctx, r.plane)
+	if unchecked != "" {
+		r.noteUnchecked(unchecked)
+	}
 	return err
 }
 

@@ -47,8 +47,9 @@ type replacement struct {
 	client client.Client
 	plane  string
 	record member.Replacement
-	// unchecked is the warning of CheckBoot.
-	unchecked string
+	// notes follow the warning. isUnchecked is true if one is about a check that could not be made.
+	notes       []string
+	isUnchecked bool
 	// saved is true once the record has been on the control plane, and invited once the user was told to install.
 	saved, invited, done bool
 	report               func(line string)
@@ -66,7 +67,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)
 	}
 	if o.DryRun {
-		r.report(vm.DryRunSummary(r.unchecked != ""))
+		r.report(vm.DryRunSummary(r.isUnchecked))
 		return nil
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, o.Timeout, errors.New("--timeout exceeded"))

@@ -6,14 +6,17 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -99,8 +102,10 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 		r.report("stopping the new VM to boot it from the image")
 		return r.halt(ctx, m.VM)
 	case stage == member.StageDeleting:
-		r.report("has a new VM and blank disks")
+		r.report("has a new VM and " + describeNewDisks(s.Plane))
 		return r.advance(ctx, s, member.StageCreated)
+	case r.mustStart(s):
+		return r.start(ctx, s)
 	case wantsBoot && isStopped(m):
 		return r.boot(ctx, isBooting(m.VM))
 	case wantsBoot:
@@ -112,10 +117,37 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 	}
 }
 
+func describeNewDisks(plane *v1alpha1.VirtualizedControlPlane) string {
+	if member.HasImage(plane) {
+		return "new disks, with the image of rootDisk"
+	}
+	return "blank disks"
+}
+
+// mustStart reports whether the new VM has its system from an image, so that no installer will power it on.
+func (r *replacement) mustStart(s *state) bool {
+	return r.Boot == nil && member.HasImage(s.Plane) && r.record.Stage == member.StageCreated
+}
+
+func (r *replacement) start(ctx context.Context, s *state) error {
+	if !isHalted(s.member.VM) {
+		return r.advance(ctx, s, member.StageBooted)
+	}
+	r.report("starting the new VM")
+	return hosting.Change(ctx, r.client, s.member.VM, func(vm *kubevirtv1.VirtualMachine) {
+		vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
+	})
+}
+
 func (r *replacement) reportWait(s *state) {
 	if r.Boot == nil && !s.member.Installed && r.record.Stage == member.StageCreated && !r.invited {
 		r.invited = true
 		r.report("an installer such as Metal3 should provision it now; or run the command again with --iso")
+	}
+	provisioned := meta.FindStatusCondition(s.Plane.Status.Conditions, v1alpha1.Provisioned)
+	if provisioned != nil && provisioned.Reason == v1alpha1.ReasonImportFailed {
+		r.report("waiting: " + text.Printable(provisioned.Message))
+		return
 	}
 	r.report("waiting: " + s.group.Describe(s.member, time.Time{}))
 }
@@ -149,7 +181,7 @@ func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) er
 	return saveRecord(ctx, r.client, s.Plane, next)
 }
 
-// mayStop reports whether the new VM is stopping anyway, or only spec.start has powered it on, with blank disks.
+// mayStop reports whether the new VM is stopping anyway, or only spec.start has powered it on, with new disks.
 func (r *replacement) mayStop(s *state) bool {
 	return isHalted(s.member.VM) || r.record.Stage == member.StageDeleting && s.Plane.Spec.Start
 }

@@ -1,15 +1,11 @@
 package replace
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -99,23 +95,35 @@ func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey
 	return nil
 }
 
-// checkStorageClasses fails if one of the disks could not be created. Listing the classes is a cluster-wide permission
-// that the command has never required, so without it the result is a note for the confirmation.
-func checkStorageClasses(ctx context.Context, c client.Reader, disks []*cdiv1.DataVolume) (note string, err error) {
-	var classes storagev1.StorageClassList
-	err = c.List(ctx, &classes)
-	if apierrors.IsForbidden(err) {
-		return "The storage classes of the new disks were not checked: permission to list them is denied.", nil
+// checkBootDisk fails if the new VM would boot from a disk that the old one has. The member would return with its old
+// system, although it has left etcd.
+func (s *state) checkBootDisk(old, want *kubevirtv1.VirtualMachine) error {
+	claims := vmpolicy.DiskClaims(want)
+	if old == nil || len(claims) == 0 || !usesClaim(old, claims[0]) {
+		return nil
 	}
-	if err != nil {
-		return "", fmt.Errorf("failed to list storage classes: %w", err)
+	if slices.ContainsFunc(s.newVolumes(want), func(v *cdiv1.DataVolume) bool { return v.Name == claims[0] }) {
+		return nil
 	}
-	for _, disk := range disks {
-		name := ptr.Deref(disk.Spec.Storage.StorageClassName, "")
-		if vmpolicy.StorageClass(classes.Items, name) == nil {
-			return "", fmt.Errorf("the storage class %s of the new disk %s does not exist; create it, or change the disk's storageClassName in the control plane's spec",
-				cmp.Or(name, "(default)"), disk.Name)
+	return fmt.Errorf("it would keep its boot disk %s, which a template names and the controller cannot create again; "+
+		"take that volume out of the template and set rootDisk.source, or name a new one there", claims[0])
+}
+
+// checkTemplateDisks fails if the new VM needs a volume that neither exists nor will be created.
+func (s *state) checkTemplateDisks(want *kubevirtv1.VirtualMachine) error {
+	created := s.newVolumes(want)
+	for _, name := range vmpolicy.DiskClaims(want) {
+		isCreated := slices.ContainsFunc(created, func(v *cdiv1.DataVolume) bool { return v.Name == name })
+		exists := slices.ContainsFunc(s.volumes, func(v client.Object) bool { return v.GetName() == name && v.GetDeletionTimestamp() == nil })
+		if !isCreated && !exists {
+			return fmt.Errorf("the new VM needs the volume %s, which a template names; create it, or correct the template", name)
 		}
 	}
-	return "", nil
+	return nil
+}
+
+// newVolumes returns the DataVolumes that the controller will create for the new VM.
+func (s *state) newVolumes(want *kubevirtv1.VirtualMachine) []*cdiv1.DataVolume {
+	all := vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, want.Name))
+	return slices.DeleteFunc(all, func(v *cdiv1.DataVolume) bool { return !usesClaim(want, v.Name) })
 }

@@ -29,11 +29,11 @@ func (m *Machine) ShouldBootAfterDisk(b *BootState, caps Capabilities, efi bool)
 	})
 }
 
-// inheritsDisks reports whether a member has a report that does not vouch for its disks, as after it was recreated on
-// retained ones.
+// inheritsDisks reports whether a member has a report that does not vouch for blank disks, as after it was recreated on
+// retained ones, or if its root disk has an image.
 func (m *Machine) inheritsDisks() bool {
 	if report := m.memberReport(); report != nil {
-		return report.Unused == nil
+		return report.Unused == nil || report.Unused.Image
 	}
 	return m.VM.OptionalFields().Member != nil // about another VM, from which this one was copied
 }

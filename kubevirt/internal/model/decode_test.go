@@ -204,6 +204,7 @@ func TestDiskOfANewMemberIsBlankUnlessTheControllerKnowsBetter(t *testing.T) {
 	}{
 		"no report yet":  {"", true},
 		"new disks":      {`{"v":1,"vm":"vm-1","controlPlane":"prod","unused":{}}`, true},
+		"an image":       {`{"v":1,"vm":"vm-1","controlPlane":"prod","unused":{"image":true}}`, false},
 		"retained disks": {`{"v":1,"vm":"vm-1","controlPlane":"prod"}`, false},
 		"a copied VM":    {`{"v":1,"vm":"vm-0","controlPlane":"prod","unused":{}}`, false},
 	} {

@@ -21,7 +21,7 @@ rules:
     verbs: [delete]
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]
-    verbs: [create, delete]
+    verbs: [create, patch, delete] # patch keeps CDI from importing an image twice
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
@@ -30,7 +30,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [patch, delete]
-  # BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+  # BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
@@ -39,6 +39,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete, patch]
+  # OpenShift admits that patch only from a caller who may use the launcher's SCC. The controller cannot create pods.
+  - apiGroups: [security.openshift.io]
+    resources: [securitycontextconstraints]
+    resourceNames: [kubevirt-controller]
+    verbs: [use]
   # The guard and drains must see every control plane, even if the controller is limited to some namespaces.
   - apiGroups: [kubevirt-redfish.io]
     resources: [virtualizedcontrolplanes]
@@ -52,6 +57,9 @@ rules:
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]
     verbs: [get, list, watch]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datasources]
+    verbs: [get] # for rootDisk.sourceRef
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch]
@@ -130,7 +138,7 @@ rules:
     verbs: [delete]
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]
-    verbs: [create, delete]
+    verbs: [create, patch, delete] # patch keeps CDI from importing an image twice
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
@@ -139,7 +147,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [patch, delete]
-  # BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+  # BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
@@ -148,6 +156,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [delete, patch]
+  # OpenShift admits that patch only from a caller who may use the launcher's SCC. The controller cannot create pods.
+  - apiGroups: [security.openshift.io]
+    resources: [securitycontextconstraints]
+    resourceNames: [kubevirt-controller]
+    verbs: [use]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

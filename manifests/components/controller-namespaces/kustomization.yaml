@@ -19,4 +19,5 @@ patches:
       - {op: remove, path: /rules/0} # PersistentVolumeClaims
       - {op: remove, path: /rules/0} # Secrets
       - {op: remove, path: /rules/0} # pods
+      - {op: remove, path: /rules/0} # the launchers' SCC
       - {op: test, path: /rules/0/verbs, value: [get, list, watch]}

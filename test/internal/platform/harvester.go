@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	registrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -60,6 +61,25 @@ var requireSATAForEmptyDrives = newRule("virtualmachines", func(_ context.Contex
 	}
 	return nil
 }, registrationv1.Create)
+
+// requireKnownNetworks follows getClusterNetworkForNad in pkg/webhook/resources/virtualmachine/validator.go, which looks
+// for a name without a namespace in "default".
+var requireKnownNetworks = newRule("virtualmachines", func(ctx context.Context, c *cluster, r *review[kubevirtv1.VirtualMachine]) error {
+	for _, n := range r.object.Spec.Template.Spec.Networks {
+		if n.Multus == nil || r.object.DeletionTimestamp != nil {
+			continue
+		}
+		namespace, name, isQualified := strings.Cut(n.Multus.NetworkName, "/")
+		if !isQualified {
+			namespace, name = metav1.NamespaceDefault, n.Multus.NetworkName
+		}
+		definition := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "k8s.cni.cncf.io/v1", Kind: "NetworkAttachmentDefinition"}}
+		if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, definition); err != nil {
+			return err
+		}
+	}
+	return nil
+}, registrationv1.Create, registrationv1.Update)
 
 // protectClaimsOfVMs follows pkg/webhook/resources/persistentvolumeclaim/validator.go. The messages end as Harvester's do,
 // because the product recognizes them.

@@ -1,5 +1,7 @@
 package platform
 
+import "slices"
+
 // Profile is a platform with its default settings.
 type Profile struct {
 	Name string
@@ -41,6 +43,12 @@ func Profiles() []Profile {
 	return []Profile{upstream(), openShift(), upgradedOpenShift(), harvester(), k3s()}
 }
 
+// Named returns the profile of that name, which must exist.
+func Named(name string) Profile {
+	profiles := Profiles()
+	return profiles[slices.IndexFunc(profiles, func(p Profile) bool { return p.Name == name })]
+}
+
 // upstream is KubeVirt 1.9 and CDI 1.66, as the lab runs them, on a CSI driver without shared volumes.
 func upstream() Profile {
 	return Profile{Name: "upstream", ConcurrentDrains: 1, classes: []storageClass{{name: "standard", modes: []string{onceFilesystem}}}}
@@ -60,7 +68,7 @@ spec:
     vmRolloutStrategy: LiveUpdate
     developerConfiguration: {featureGates: [HotplugVolumes], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}`},
 		classes: []storageClass{{name: "ceph-rbd", modes: []string{manyBlock, onceBlock, onceFilesystem}}},
-		rules:   []rule{dropInsecureSkipVerify},
+		rules:   []rule{dropInsecureSkipVerify, requireLauncherSCC},
 	}
 }
 
@@ -91,7 +99,7 @@ spec:
 			{name: "vmstate-persistence", modes: []string{onceBlock}},
 		},
 		rules: []rule{
-			dropInsecureSkipVerify, restoreRunStrategy, requireSATAForEmptyDrives, protectClaimsOfVMs,
+			dropInsecureSkipVerify, restoreRunStrategy, requireSATAForEmptyDrives, requireKnownNetworks, protectClaimsOfVMs,
 			// longhorn-manager v1.11.0, webhook/resources/volumeattachment/validator.go: the second node is for a migration.
 			limitAttachments(2),
 		},

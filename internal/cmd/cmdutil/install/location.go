@@ -18,6 +18,8 @@ import (
 const (
 	// ServerName names the server's Deployment, Service and ServiceAccount in every kind of installation.
 	ServerName = markers.Product
+	// ControllerName names the controller's Deployment.
+	ControllerName = markers.Product + "-controller"
 	// TLSSecret holds the server's key pair unless the configuration names files.
 	TLSSecret = "kubevirt-redfish-tls" //nolint:gosec // a name, not a secret
 	// IdentityBinding is the ClusterRoleBinding that the chart and the manifests always create for the server.

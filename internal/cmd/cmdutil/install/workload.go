@@ -67,3 +67,8 @@ func (w *Workload) Flags(name string) (values []string) {
 	}
 	return values
 }
+
+// Identity returns a ServiceAccount as the API server authenticates it.
+func Identity(namespace, account string) (user string, groups []string) {
+	return "system:serviceaccount:" + namespace + ":" + account, []string{"system:serviceaccounts", "system:serviceaccounts:" + namespace, "system:authenticated"}
+}

@@ -333,14 +333,189 @@ spec:
                         rule: self != 'root' && !self.startsWith('kubevirt-redfish')
                     size:
                       default: 120Gi
-                      description: Size can be raised, which expands the members'
-                        PVCs if their storage class allows it. It cannot be lowered.
+                      description: |-
+                        Size can be raised, which expands the members' PVCs if their storage class allows it. A lower size
+                        applies only to new disks.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                       type: string
                       x-kubernetes-validations:
                       - message: must end in M, Mi, G, Gi, T or Ti, for example 16Gi
                         rule: self.matches('[MGT]i?$')
+                    source:
+                      description: Source is the image that a new disk starts from,
+                        as in a DataVolume. Only rootDisk takes one.
+                      maxProperties: 1
+                      minProperties: 1
+                      properties:
+                        gcs:
+                          description: GCS downloads an image from Google Cloud Storage.
+                          properties:
+                            secretRef:
+                              description: SecretRef provides the secret reference
+                                needed to access the GCS source
+                              type: string
+                            url:
+                              description: URL is the url of the GCS source
+                              type: string
+                          required:
+                          - url
+                          type: object
+                        http:
+                          description: HTTP downloads a raw or qcow2 image, which
+                            may be compressed.
+                          properties:
+                            certConfigMap:
+                              description: CertConfigMap is a configmap reference,
+                                containing a Certificate Authority(CA) public key,
+                                and a base64 encoded pem certificate
+                              type: string
+                            checksum:
+                              description: |-
+                                Checksum is the expected checksum of the file. Format: "algorithm:hash", e.g., "sha256:1234abcd..." or "md5:5678efgh..."
+                                Supported algorithms: md5, sha1, sha256, sha512
+                                If specified, the importer will verify the downloaded content matches this checksum
+                              type: string
+                            extraHeaders:
+                              description: ExtraHeaders is a list of strings containing
+                                extra headers to include with HTTP transfer requests
+                              items:
+                                type: string
+                              type: array
+                            insecureSkipVerify:
+                              description: InsecureSkipVerify is a flag to skip certificate
+                                verification for the HTTP endpoint
+                              type: boolean
+                            secretExtraHeaders:
+                              description: SecretExtraHeaders is a list of Secret
+                                references, each containing an extra HTTP header that
+                                may include sensitive information
+                              items:
+                                type: string
+                              type: array
+                            secretRef:
+                              description: SecretRef A Secret reference, the secret
+                                should contain accessKeyId (user name) base64 encoded,
+                                and secretKey (password) also base64 encoded
+                              type: string
+                            url:
+                              description: URL is the URL of the http(s) endpoint
+                              type: string
+                          required:
+                          - url
+                          type: object
+                        pvc:
+                          description: PVC clones a PersistentVolumeClaim.
+                          properties:
+                            name:
+                              description: Name of the object.
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace defaults to the control plane's.
+                                Whoever names another must be allowed to clone from
+                                it.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - name
+                          type: object
+                        registry:
+                          description: Registry pulls a container disk.
+                          properties:
+                            certConfigMap:
+                              description: CertConfigMap provides a reference to the
+                                Registry certs
+                              type: string
+                            imageStream:
+                              description: ImageStream is the name of image stream
+                                for import
+                              type: string
+                            platform:
+                              description: Platform describes the minimum runtime
+                                requirements of the image
+                              properties:
+                                architecture:
+                                  description: Architecture specifies the image target
+                                    CPU architecture
+                                  type: string
+                              type: object
+                            pullMethod:
+                              description: PullMethod can be either "pod" (default
+                                import), or "node" (node docker cache based import)
+                              type: string
+                            secretRef:
+                              description: SecretRef provides the secret reference
+                                needed to access the Registry source
+                              type: string
+                            url:
+                              description: 'URL is the url of the registry source
+                                (starting with the scheme: docker, oci-archive)'
+                              type: string
+                          type: object
+                        s3:
+                          description: S3 downloads an image from S3.
+                          properties:
+                            certConfigMap:
+                              description: CertConfigMap is a configmap reference,
+                                containing a Certificate Authority(CA) public key,
+                                and a base64 encoded pem certificate
+                              type: string
+                            secretRef:
+                              description: SecretRef provides the secret reference
+                                needed to access the S3 source
+                              type: string
+                            url:
+                              description: URL is the url of the S3 source
+                              type: string
+                          required:
+                          - url
+                          type: object
+                        snapshot:
+                          description: Snapshot clones a VolumeSnapshot.
+                          properties:
+                            name:
+                              description: Name of the object.
+                              maxLength: 253
+                              pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              type: string
+                            namespace:
+                              description: Namespace defaults to the control plane's.
+                                Whoever names another must be allowed to clone from
+                                it.
+                              maxLength: 63
+                              pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              type: string
+                          required:
+                          - name
+                          type: object
+                      type: object
+                    sourceRef:
+                      description: SourceRef names a DataSource instead of a source.
+                        Only rootDisk takes one.
+                      properties:
+                        kind:
+                          default: DataSource
+                          description: Kind is always DataSource.
+                          enum:
+                          - DataSource
+                          type: string
+                        name:
+                          description: Name of the object.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                          type: string
+                        namespace:
+                          description: Namespace defaults to the control plane's.
+                            Whoever names another must be allowed to clone from it.
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                      required:
+                      - name
+                      type: object
                     storageClassName:
                       description: StorageClassName defaults to the cluster's default
                         class.
@@ -356,9 +531,8 @@ spec:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: a disk cannot shrink
-                    rule: quantity(self.size).compareTo(quantity(oldSelf.size)) >=
-                      0
+                  - message: only rootDisk takes a source
+                    rule: '!has(self.source) && !has(self.sourceRef)'
                 maxItems: 8
                 type: array
                 x-kubernetes-list-map-keys:
@@ -400,6 +574,14 @@ spec:
                     default: 3h
                     description: InstallTimeout is how long an installing member may
                       block a drain.
+                    maxLength: 24
+                    pattern: ^([0-9]{1,5}(ms|s|m|h))+$
+                    type: string
+                  restartAfter:
+                    description: |-
+                      RestartAfter restarts a member that has failed its guest agent or readiness checks for this long, while all others
+                      are healthy and a connected target cluster reports it as down. It does so once, until the member has been healthy
+                      again. By default, and with 0s, no member is restarted.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
@@ -448,7 +630,7 @@ spec:
               members:
                 description: |-
                   Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-                  how to recreate an adopted VM. It is immutable, except for the size, storage class and modes of its volumes.
+                  how to recreate an adopted VM. The names of the members and of their claims are immutable.
                 items:
                   description: Member is one VM.
                   properties:
@@ -465,8 +647,8 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     volumes:
                       description: |-
-                        Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk. A missing one is
-                        created blank only after a confirmation or a replacement.
+                        Volumes lists the PVCs of an adopted VM's disks, boot disk first. They replace rootDisk, except for its
+                        source. A missing one is created only after a confirmation or a replacement.
                       items:
                         description: MemberVolume is the storage behind a disk in
                           a member's template.
@@ -487,9 +669,9 @@ spec:
                             type: string
                           size:
                             default: 120Gi
-                            description: Size can be raised, which expands the members'
-                              PVCs if their storage class allows it. It cannot be
-                              lowered.
+                            description: |-
+                              Size can be raised, which expands the members' PVCs if their storage class allows it. A lower size
+                              applies only to new disks.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                             type: string
@@ -497,6 +679,185 @@ spec:
                             - message: must end in M, Mi, G, Gi, T or Ti, for example
                                 16Gi
                               rule: self.matches('[MGT]i?$')
+                          source:
+                            description: Source is the image that a new disk starts
+                              from, as in a DataVolume. Only rootDisk takes one.
+                            maxProperties: 1
+                            minProperties: 1
+                            properties:
+                              gcs:
+                                description: GCS downloads an image from Google Cloud
+                                  Storage.
+                                properties:
+                                  secretRef:
+                                    description: SecretRef provides the secret reference
+                                      needed to access the GCS source
+                                    type: string
+                                  url:
+                                    description: URL is the url of the GCS source
+                                    type: string
+                                required:
+                                - url
+                                type: object
+                              http:
+                                description: HTTP downloads a raw or qcow2 image,
+                                  which may be compressed.
+                                properties:
+                                  certConfigMap:
+                                    description: CertConfigMap is a configmap reference,
+                                      containing a Certificate Authority(CA) public
+                                      key, and a base64 encoded pem certificate
+                                    type: string
+                                  checksum:
+                                    description: |-
+                                      Checksum is the expected checksum of the file. Format: "algorithm:hash", e.g., "sha256:1234abcd..." or "md5:5678efgh..."
+                                      Supported algorithms: md5, sha1, sha256, sha512
+                                      If specified, the importer will verify the downloaded content matches this checksum
+                                    type: string
+                                  extraHeaders:
+                                    description: ExtraHeaders is a list of strings
+                                      containing extra headers to include with HTTP
+                                      transfer requests
+                                    items:
+                                      type: string
+                                    type: array
+                                  insecureSkipVerify:
+                                    description: InsecureSkipVerify is a flag to skip
+                                      certificate verification for the HTTP endpoint
+                                    type: boolean
+                                  secretExtraHeaders:
+                                    description: SecretExtraHeaders is a list of Secret
+                                      references, each containing an extra HTTP header
+                                      that may include sensitive information
+                                    items:
+                                      type: string
+                                    type: array
+                                  secretRef:
+                                    description: SecretRef A Secret reference, the
+                                      secret should contain accessKeyId (user name)
+                                      base64 encoded, and secretKey (password) also
+                                      base64 encoded
+                                    type: string
+                                  url:
+                                    description: URL is the URL of the http(s) endpoint
+                                    type: string
+                                required:
+                                - url
+                                type: object
+                              pvc:
+                                description: PVC clones a PersistentVolumeClaim.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  namespace:
+                                    description: Namespace defaults to the control
+                                      plane's. Whoever names another must be allowed
+                                      to clone from it.
+                                    maxLength: 63
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              registry:
+                                description: Registry pulls a container disk.
+                                properties:
+                                  certConfigMap:
+                                    description: CertConfigMap provides a reference
+                                      to the Registry certs
+                                    type: string
+                                  imageStream:
+                                    description: ImageStream is the name of image
+                                      stream for import
+                                    type: string
+                                  platform:
+                                    description: Platform describes the minimum runtime
+                                      requirements of the image
+                                    properties:
+                                      architecture:
+                                        description: Architecture specifies the image
+                                          target CPU architecture
+                                        type: string
+                                    type: object
+                                  pullMethod:
+                                    description: PullMethod can be either "pod" (default
+                                      import), or "node" (node docker cache based
+                                      import)
+                                    type: string
+                                  secretRef:
+                                    description: SecretRef provides the secret reference
+                                      needed to access the Registry source
+                                    type: string
+                                  url:
+                                    description: 'URL is the url of the registry source
+                                      (starting with the scheme: docker, oci-archive)'
+                                    type: string
+                                type: object
+                              s3:
+                                description: S3 downloads an image from S3.
+                                properties:
+                                  certConfigMap:
+                                    description: CertConfigMap is a configmap reference,
+                                      containing a Certificate Authority(CA) public
+                                      key, and a base64 encoded pem certificate
+                                    type: string
+                                  secretRef:
+                                    description: SecretRef provides the secret reference
+                                      needed to access the S3 source
+                                    type: string
+                                  url:
+                                    description: URL is the url of the S3 source
+                                    type: string
+                                required:
+                                - url
+                                type: object
+                              snapshot:
+                                description: Snapshot clones a VolumeSnapshot.
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    maxLength: 253
+                                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                    type: string
+                                  namespace:
+                                    description: Namespace defaults to the control
+                                      plane's. Whoever names another must be allowed
+                                      to clone from it.
+                                    maxLength: 63
+                                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                            type: object
+                          sourceRef:
+                            description: SourceRef names a DataSource instead of a
+                              source. Only rootDisk takes one.
+                            properties:
+                              kind:
+                                default: DataSource
+                                description: Kind is always DataSource.
+                                enum:
+                                - DataSource
+                                type: string
+                              name:
+                                description: Name of the object.
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                                type: string
+                              namespace:
+                                description: Namespace defaults to the control plane's.
+                                  Whoever names another must be allowed to clone from
+                                  it.
+                                maxLength: 63
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                                type: string
+                            required:
+                            - name
+                            type: object
                           storageClassName:
                             description: StorageClassName defaults to the cluster's
                               default class.
@@ -511,6 +872,9 @@ spec:
                         required:
                         - claimName
                         type: object
+                        x-kubernetes-validations:
+                        - message: only rootDisk takes a source
+                          rule: '!has(self.source) && !has(self.sourceRef)'
                       maxItems: 16
                       type: array
                       x-kubernetes-list-map-keys:
@@ -527,18 +891,10 @@ spec:
                   rule: self.all(m, self.exists_one(other, other.name == m.name))
                 - message: names cannot be changed
                   rule: self.map(m, m.name) == oldSelf.map(m, m.name)
-                - message: templates cannot be changed; use spec.template
-                  rule: 'self.map(m, has(m.template) ? [m.template] : []) == oldSelf.map(m,
-                    has(m.template) ? [m.template] : [])'
                 - message: the claims of volumes cannot be changed
                   rule: 'self.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName)
                     : []) == oldSelf.map(m, has(m.volumes) ? m.volumes.map(v, v.claimName)
                     : [])'
-                - message: a disk cannot shrink
-                  rule: self.all(m, !has(m.volumes) || oldSelf.all(old, old.name !=
-                    m.name || !has(old.volumes) || m.volumes.all(v, old.volumes.all(o,
-                    o.claimName != v.claimName || quantity(v.size).compareTo(quantity(o.size))
-                    >= 0))))
               memory:
                 default: 16Gi
                 description: Memory is the guest memory of each member, such as 16Gi.
@@ -936,8 +1292,8 @@ spec:
                   rule: self <= 1000000
               rootDisk:
                 default: {}
-                description: RootDisk is the blank disk that the installer writes,
-                  /dev/vda.
+                description: RootDisk is the boot disk, /dev/vda. Without a source
+                  it is blank, for an installer to write.
                 properties:
                   accessMode:
                     description: AccessMode defaults to ReadWriteOnce, which rules
@@ -949,14 +1305,189 @@ spec:
                     type: string
                   size:
                     default: 120Gi
-                    description: Size can be raised, which expands the members' PVCs
-                      if their storage class allows it. It cannot be lowered.
+                    description: |-
+                      Size can be raised, which expands the members' PVCs if their storage class allows it. A lower size
+                      applies only to new disks.
                     maxLength: 12
                     pattern: ^[1-9][0-9]{0,5}(\.[0-9]{1,3})?[MGT]i?$
                     type: string
                     x-kubernetes-validations:
                     - message: must end in M, Mi, G, Gi, T or Ti, for example 16Gi
                       rule: self.matches('[MGT]i?$')
+                  source:
+                    description: Source is the image that a new disk starts from,
+                      as in a DataVolume. Only rootDisk takes one.
+                    maxProperties: 1
+                    minProperties: 1
+                    properties:
+                      gcs:
+                        description: GCS downloads an image from Google Cloud Storage.
+                        properties:
+                          secretRef:
+                            description: SecretRef provides the secret reference needed
+                              to access the GCS source
+                            type: string
+                          url:
+                            description: URL is the url of the GCS source
+                            type: string
+                        required:
+                        - url
+                        type: object
+                      http:
+                        description: HTTP downloads a raw or qcow2 image, which may
+                          be compressed.
+                        properties:
+                          certConfigMap:
+                            description: CertConfigMap is a configmap reference, containing
+                              a Certificate Authority(CA) public key, and a base64
+                              encoded pem certificate
+                            type: string
+                          checksum:
+                            description: |-
+                              Checksum is the expected checksum of the file. Format: "algorithm:hash", e.g., "sha256:1234abcd..." or "md5:5678efgh..."
+                              Supported algorithms: md5, sha1, sha256, sha512
+                              If specified, the importer will verify the downloaded content matches this checksum
+                            type: string
+                          extraHeaders:
+                            description: ExtraHeaders is a list of strings containing
+                              extra headers to include with HTTP transfer requests
+                            items:
+                              type: string
+                            type: array
+                          insecureSkipVerify:
+                            description: InsecureSkipVerify is a flag to skip certificate
+                              verification for the HTTP endpoint
+                            type: boolean
+                          secretExtraHeaders:
+                            description: SecretExtraHeaders is a list of Secret references,
+                              each containing an extra HTTP header that may include
+                              sensitive information
+                            items:
+                              type: string
+                            type: array
+                          secretRef:
+                            description: SecretRef A Secret reference, the secret
+                              should contain accessKeyId (user name) base64 encoded,
+                              and secretKey (password) also base64 encoded
+                            type: string
+                          url:
+                            description: URL is the URL of the http(s) endpoint
+                            type: string
+                        required:
+                        - url
+                        type: object
+                      pvc:
+                        description: PVC clones a PersistentVolumeClaim.
+                        properties:
+                          name:
+                            description: Name of the object.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            type: string
+                          namespace:
+                            description: Namespace defaults to the control plane's.
+                              Whoever names another must be allowed to clone from
+                              it.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      registry:
+                        description: Registry pulls a container disk.
+                        properties:
+                          certConfigMap:
+                            description: CertConfigMap provides a reference to the
+                              Registry certs
+                            type: string
+                          imageStream:
+                            description: ImageStream is the name of image stream for
+                              import
+                            type: string
+                          platform:
+                            description: Platform describes the minimum runtime requirements
+                              of the image
+                            properties:
+                              architecture:
+                                description: Architecture specifies the image target
+                                  CPU architecture
+                                type: string
+                            type: object
+                          pullMethod:
+                            description: PullMethod can be either "pod" (default import),
+                              or "node" (node docker cache based import)
+                            type: string
+                          secretRef:
+                            description: SecretRef provides the secret reference needed
+                              to access the Registry source
+                            type: string
+                          url:
+                            description: 'URL is the url of the registry source (starting
+                              with the scheme: docker, oci-archive)'
+                            type: string
+                        type: object
+                      s3:
+                        description: S3 downloads an image from S3.
+                        properties:
+                          certConfigMap:
+                            description: CertConfigMap is a configmap reference, containing
+                              a Certificate Authority(CA) public key, and a base64
+                              encoded pem certificate
+                            type: string
+                          secretRef:
+                            description: SecretRef provides the secret reference needed
+                              to access the S3 source
+                            type: string
+                          url:
+                            description: URL is the url of the S3 source
+                            type: string
+                        required:
+                        - url
+                        type: object
+                      snapshot:
+                        description: Snapshot clones a VolumeSnapshot.
+                        properties:
+                          name:
+                            description: Name of the object.
+                            maxLength: 253
+                            pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                            type: string
+                          namespace:
+                            description: Namespace defaults to the control plane's.
+                              Whoever names another must be allowed to clone from
+                              it.
+                            maxLength: 63
+                            pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                            type: string
+                        required:
+                        - name
+                        type: object
+                    type: object
+                  sourceRef:
+                    description: SourceRef names a DataSource instead of a source.
+                      Only rootDisk takes one.
+                    properties:
+                      kind:
+                        default: DataSource
+                        description: Kind is always DataSource.
+                        enum:
+                        - DataSource
+                        type: string
+                      name:
+                        description: Name of the object.
+                        maxLength: 253
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                      namespace:
+                        description: Namespace defaults to the control plane's. Whoever
+                          names another must be allowed to clone from it.
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
                   storageClassName:
                     description: StorageClassName defaults to the cluster's default
                       class.
@@ -970,12 +1501,15 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: a disk cannot shrink
-                  rule: '!has(self.size) || quantity(self.size).compareTo(quantity(oldSelf.size))
-                    >= 0'
+                - message: set either source or sourceRef
+                  rule: '!has(self.source) || !has(self.sourceRef)'
+                - message: source.http.url must start with http:// or https://
+                  rule: '!has(self.source) || !has(self.source.http) || self.source.http.url.startsWith(''http://'')
+                    || self.source.http.url.startsWith(''https://'')'
               start:
-                description: Start creates members powered on. By default they wait
-                  for a Redfish client, as installers expect.
+                description: |-
+                  Start creates members powered on. It has no effect on existing VMs. By default they wait for a Redfish client, as
+                  installers expect.
                 type: boolean
               template:
                 description: |-
@@ -993,6 +1527,34 @@ spec:
                 x-kubernetes-validations:
                 - message: is too large
                   rule: self <= 1000000
+              userData:
+                description: UserData gives the guests cloud-init or Ignition data
+                  from Secrets.
+                properties:
+                  dataSource:
+                    default: NoCloud
+                    description: 'DataSource is the format of the disk that holds
+                      the data: NoCloud for cloud-init and Talos, ConfigDrive for
+                      Ignition.'
+                    enum:
+                    - NoCloud
+                    - ConfigDrive
+                    type: string
+                  secretNames:
+                    description: |-
+                      SecretNames lists one Secret for all members, or one for each. They must be in this namespace and have the key
+                      userdata. The key networkdata is optional.
+                    items:
+                      maxLength: 253
+                      pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                      type: string
+                    maxItems: 5
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                required:
+                - secretNames
+                type: object
             type: object
             x-kubernetes-validations:
             - message: macAddresses needs an address for each member
@@ -1002,6 +1564,10 @@ spec:
                 each
               rule: '!has(self.bmc.secretNames) || size(self.bmc.secretNames) == 1
                 || size(self.bmc.secretNames) >= self.replicas'
+            - message: userData.secretNames needs one Secret for all members, or one
+                for each
+              rule: '!has(self.userData) || size(self.userData.secretNames) == 1 ||
+                size(self.userData.secretNames) >= self.replicas'
             - message: arm64 requires firmware UEFI
               rule: self.architecture != 'arm64' || self.firmware == 'UEFI'
             - message: s390x requires firmware BIOS
@@ -1140,6 +1706,12 @@ spec:
                     host:
                       description: Host is the node that it runs on.
                       type: string
+                    hungSince:
+                      description: 'HungSince is when health.restartAfter started:
+                        since then it has been unhealthy and has failed its guest
+                        checks.'
+                      format: date-time
+                      type: string
                     installed:
                       description: Installed is true from its first healthy boot from
                         disk until it boots an installer again or gets a blank root
@@ -1182,12 +1754,21 @@ spec:
                       description: ReadySince is when it began to pass all checks.
                       format: date-time
                       type: string
+                    restartedInstance:
+                      description: |-
+                        RestartedInstance is the UID of the VirtualMachineInstance that health.restartAfter has chosen to restart. No other
+                        is chosen until the member has been healthy again.
+                      type: string
                     revision:
                       description: Revision is the template revision of that VirtualMachine.
                       type: string
                     rootVolume:
                       description: RootVolume is the UID of the PersistentVolumeClaim
                         that Installed refers to.
+                      type: string
+                    userDataProblem:
+                      description: UserDataProblem is why the Secret with its user
+                        data would keep it from starting.
                       type: string
                     vm:
                       description: VM is the UID of its VirtualMachine. It outlasts

@@ -16,7 +16,7 @@
   verbs: [delete]
 - apiGroups: [cdi.kubevirt.io]
   resources: [datavolumes]
-  verbs: [create, delete]
+  verbs: [create, patch, delete] # patch keeps CDI from importing an image twice
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [create, patch, delete] # OpenShift requires delete to set an owner reference
@@ -25,7 +25,7 @@
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [patch, delete]
-# BMC credentials and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+# BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, patch, delete]
@@ -34,4 +34,9 @@
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete, patch]
+# OpenShift admits that patch only from a caller who may use the launcher's SCC. The controller cannot create pods.
+- apiGroups: [security.openshift.io]
+  resources: [securitycontextconstraints]
+  resourceNames: [kubevirt-controller]
+  verbs: [use]
 {{- end }}

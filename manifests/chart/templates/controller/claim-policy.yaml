@@ -29,25 +29,39 @@
 {{ include "kubevirt-redfish.controllerPolicy" "kubevirt-redfish-controller-datavolumes" }}
   matchConstraints:
     resourceRules:
-      - {apiGroups: [cdi.kubevirt.io], apiVersions: ["*"], resources: [datavolumes], operations: [CREATE, DELETE]}
+      - {apiGroups: [cdi.kubevirt.io], apiVersions: ["*"], resources: [datavolumes], operations: [CREATE, UPDATE, DELETE]}
   variables:
     {{- include "kubevirt-redfish.ownershipVariables" . | nindent 4 }}
     - {name: spec, expression: "request.operation == 'CREATE' ? dyn(object).spec : dyn(oldObject).spec"}
+    - {name: source, expression: "variables.spec.?source.orValue({})"}
+    - {name: annotations, expression: "variables.metadata.?annotations.orValue({})"}
   validations:
-    - message: the controller creates and deletes only DataVolumes with the labels of a control plane
+    - message: the controller writes only DataVolumes with the labels of a control plane
       expression: variables.generated
-    - message: the controller creates and deletes only DataVolumes whose source is blank
-      expression: has(variables.spec.source) && variables.spec.source.map(kind, kind) == ['blank']
-    - message: the controller creates no DataVolume from an existing volume or snapshot, or for a service account
+    - message: the controller writes only DataVolumes whose source is blank, or that it has created for an image
+      expression: variables.source.map(kind, kind) == ['blank'] || 'kubevirt-redfish.io/disk-request' in variables.annotations
+    # source-policy.yaml checks the author for these. What a sourceRef names could change after that check.
+    - message: the controller creates only DataVolumes with a source that rootDisk can have
       expression: >-
-        request.operation == 'DELETE' ||
+        request.operation != 'CREATE' ||
+        size(variables.source) == 1 && variables.source.all(kind, kind in ['blank', 'http', 'registry', 's3', 'gcs', 'pvc', 'snapshot'])
+    - message: the controller creates no DataVolume on an existing volume, with a data source, or for a service account
+      expression: >-
+        request.operation != 'CREATE' ||
         !variables.spec.exists(field, field in ['sourceRef', 'pvc', 'serviceAccountName']) &&
         !variables.spec.?storage.orValue({}).exists(field, field in ['dataSource', 'dataSourceRef', 'volumeName', 'selector'])
-    # CDI copies them to the claim. Some name a source, and some make it take over an existing claim or volume.
+    # CDI copies them to the claim. Some name a source, and some make it take over an existing claim or volume. Its own
+    # webhook adds the token once it has authorized a clone.
     - message: the controller creates no DataVolume with an annotation that gives it data
       expression: >-
-        request.operation == 'DELETE' || !variables.metadata.?annotations.orValue({}).exists(key,
+        request.operation != 'CREATE' || !variables.annotations.exists(key, key != 'cdi.kubevirt.io/storage.clone.token' &&
         key.matches('^k8s[.]io/Clone|^cdi[.]kubevirt[.]io/.*(?i:import|clone|upload|populate|adoption|static)'))
+    - message: the controller changes a DataVolume only to mark it as populated
+      expression: >-
+        request.operation != 'UPDATE' || dyn(object).spec == variables.spec &&
+        ['labels', 'finalizers', 'ownerReferences'].all(field, dyn(object).metadata[?field] == variables.metadata[?field]) &&
+        [object.metadata.?annotations.orValue({}), variables.annotations].all(annotations, annotations.all(key,
+        key == 'cdi.kubevirt.io/storage.prePopulated' || object.metadata.?annotations[?key] == variables.annotations[?key]))
 ---
 {{ include "kubevirt-redfish.policyBinding" (list . "kubevirt-redfish-controller-datavolumes") }}
 {{- end }}

@@ -21,6 +21,9 @@ rules:
   - apiGroups: [cdi.kubevirt.io]
     resources: [datavolumes]
     verbs: [get, list, watch]
+  - apiGroups: [cdi.kubevirt.io]
+    resources: [datasources]
+    verbs: [get] # for rootDisk.sourceRef
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch]

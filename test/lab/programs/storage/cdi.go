@@ -29,6 +29,7 @@ var (
 
 const (
 	bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
+	importSource  = "cdi.kubevirt.io/storage.import.source"
 	// A backup tool sets prePopulated on a DataVolume and populatedFor on its PVC.
 	prePopulated = "cdi.kubevirt.io/storage.prePopulated"
 	populatedFor = "cdi.kubevirt.io/storage.populatedFor"

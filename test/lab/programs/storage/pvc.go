@@ -82,6 +82,14 @@ func newPVC(dv *unstructured.Unstructured, spec corev1.PersistentVolumeClaimSpec
 	}
 	delete(annotations, "kubectl.kubernetes.io/last-applied-configuration")
 	annotations["cdi.kubevirt.io/storage.contentType"] = "kubevirt"
+	switch kind, fields := source(dv); kind { // as without a volume populator
+	case "blank":
+		annotations[importSource] = "none"
+	case "http":
+		annotations[importSource] = kind
+	case "pvc":
+		annotations["k8s.io/CloneRequest"] = fmt.Sprintf("%v/%v", fields["namespace"], fields["name"])
+	}
 	return &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{
 			Name: dv.GetName(), Namespace: dv.GetNamespace(), Annotations: annotations, Labels: dv.GetLabels(),

@@ -1,0 +1,153 @@
+package quorum
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	scheduling "k8s.io/component-helpers/scheduling/corev1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// rebootTime is how long a node under maintenance may be not ready before it has failed. It allows for a server that
+// updates its firmware.
+const rebootTime = 30 * time.Minute
+
+// Awaited reports whether m is unschedulable while a node where it could run is under maintenance.
+func (h Hosts) Awaited(g *Group, m *Member) bool { return len(h.AwaitedNodes(g, m)) > 0 }
+
+// AwaitedNodes returns the sorted names of those nodes.
+func (h Hosts) AwaitedNodes(g *Group, m *Member) []string {
+	return h.vacantNodes(g, m, func(name string) bool { return nodedrain.Closed(h[name]) && !h.hasFailed(name, g.observedAt) })
+}
+
+// Drained reports whether maintenance alone explains that m is down. It does not if m could run on a node that has failed,
+// whatever else is cordoned.
+func (h Hosts) Drained(g *Group, m *Member) bool {
+	if m.Phase == v1alpha1.MemberStopping {
+		return h.Cordoned(m.Host) && !h.OutOfService(m.Host)
+	}
+	failed := h.vacantNodes(g, m, func(name string) bool { return h.hasFailed(name, g.observedAt) })
+	return len(failed) == 0 && h.Awaited(g, m)
+}
+
+// hasFailed gives a node time to reboot only if it is closed, because nobody has planned for any other to go down.
+func (h Hosts) hasFailed(name string, now time.Time) bool {
+	if h.OutOfService(name) {
+		return true
+	}
+	if h.Ready(name) {
+		return false
+	}
+	return !nodedrain.Closed(h[name]) || !now.Before(rebootDeadline(h[name]))
+}
+
+// rebootDeadline returns when a node that is not ready has been so for too long.
+func rebootDeadline(node *corev1.Node) time.Time {
+	since := node.CreationTimestamp.Time
+	for _, c := range node.Status.Conditions {
+		if c.Type == corev1.NodeReady {
+			since = later(since, c.LastTransitionTime.Time)
+		}
+	}
+	return since.Add(rebootTime)
+}
+
+// nextRebootDeadline returns when the first of the nodes that m waits for would count as failed, or the zero time.
+func (h Hosts) nextRebootDeadline(g *Group, m *Member) (deadline time.Time) {
+	for _, name := range h.AwaitedNodes(g, m) {
+		if !h.Ready(name) {
+			deadline = sooner(deadline, rebootDeadline(h[name]))
+		}
+	}
+	return deadline
+}
+
+// vacantNodes returns the matching nodes on which an unschedulable member could run once they are back in service.
+func (h Hosts) vacantNodes(g *Group, m *Member, match func(name string) bool) (names []string) {
+	if !m.Unschedulable {
+		return nil
+	}
+	for name, node := range h {
+		if !match(name) || len(g.On(name)) > 0 || !m.reachesDisksOn(node) {
+			continue
+		}
+		if m.Pod == nil || canSchedule(backInService(node), m.Pod) { // the watch of pods may lag
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// backInService returns a copy of the node without the marks of a drain, an outage and a start.
+func backInService(node *corev1.Node) *corev1.Node {
+	node = nodedrain.Reopened(node)
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		isCondition := strings.HasPrefix(t.Key, "node.kubernetes.io/") || strings.HasPrefix(t.Key, "node.cloudprovider.kubernetes.io/")
+		awaitsAgent := strings.HasSuffix(t.Key, "/agent-not-ready") // of Cilium and of several CSI drivers
+		return isCondition || awaitsAgent
+	})
+	if node.Labels[kubevirtv1.NodeSchedulable] == "false" { // virt-handler is not running
+		node.Labels = labels.Merge(node.Labels, labels.Set{kubevirtv1.NodeSchedulable: "true"})
+	}
+	return node
+}
+
+// volumeAffinity has a selector for each disk that only some nodes can reach. [Member] points to it, to stay comparable.
+type volumeAffinity []*corev1.NodeSelector
+
+func (o *Objects) setVolumeAffinity(m *Member) {
+	var claims []string
+	for i := range m.Evidence.Disks {
+		claims = append(claims, m.Evidence.Disks[i].ClaimName)
+	}
+	if m.VMI != nil {
+		claims = append(claims, vmpolicy.StateClaim(m.VMI))
+	}
+	var selectors volumeAffinity
+	for _, claim := range claims {
+		if selector := o.VolumeAffinity[claim]; selector != nil {
+			selectors = append(selectors, selector)
+		}
+	}
+	if selectors != nil {
+		m.volumeAffinity = &selectors
+	}
+}
+
+func (m *Member) reachesDisksOn(node *corev1.Node) bool {
+	return m.volumeAffinity == nil || !slices.ContainsFunc(*m.volumeAffinity, func(affinity *corev1.NodeSelector) bool {
+		matches, _ := scheduling.MatchNodeSelectorTerms(node, affinity) // an invalid term matches nothing
+		return !matches
+	})
+}
+
+// WithDisksOf returns the node that has the member's local disks, or "" if several nodes or none can reach them.
+func (h Hosts) WithDisksOf(m *Member) string {
+	if m.volumeAffinity == nil {
+		return ""
+	}
+	names := slices.DeleteFunc(slices.Collect(maps.Keys(h)), func(name string) bool { return !m.reachesDisksOn(h[name]) })
+	if len(names) != 1 {
+		return ""
+	}
+	return names[0]
+}
+
+// explainLocalDisks says which node an unschedulable member is tied to. The scheduler does not, while that is cordoned.
+func (o *Objects) explainLocalDisks(m *Member) {
+	if m.Problem != problemNoNode {
+		return
+	}
+	if host := o.Hosts.WithDisksOf(m); host != "" {
+		m.Problem += "; its disks are on " + host + ", so bring that node back into service, or replace the member before you retire it"
+	}
+}

@@ -1,0 +1,100 @@
+package quorum_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+var observedAt = fixture.Started.Add(5 * time.Hour)
+
+// withPendingMember leaves prod-0 unschedulable, and host-0 and host-3 without a member. host-3 does not suit it.
+func withPendingMember() *quorum.Objects {
+	o := fixture.ControlPlane("cp1")
+	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+		Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: corev1.PodReasonUnschedulable}},
+	}
+	o.Launchers[0].Spec = corev1.PodSpec{NodeSelector: map[string]string{kubevirtv1.NodeSchedulable: "true"}}
+	o.Hosts["host-3"] = fixture.Host(3)
+	taint("host-3", "other-team")(o)
+	return o
+}
+
+func cordon(host string) edit {
+	return func(o *quorum.Objects) { o.Hosts[host].Spec.Unschedulable = true }
+}
+
+func taint(host, key string) edit {
+	return func(o *quorum.Objects) {
+		o.Hosts[host].Spec.Taints = append(o.Hosts[host].Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
+	}
+}
+
+// notReadyFor marks host-0 as Kubernetes and KubeVirt do.
+func notReadyFor(d time.Duration) edit {
+	return func(o *quorum.Objects) {
+		node := o.Hosts["host-0"]
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.NewTime(observedAt.Add(-d))}}
+		node.Labels[kubevirtv1.NodeSchedulable] = "false"
+		taint("host-0", corev1.TaintNodeUnreachable)(o)
+	}
+}
+
+func suitableSpare(o *quorum.Objects) { o.Hosts["host-3"].Spec.Taints = nil }
+
+func localDisk(o *quorum.Objects) {
+	onHost := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{"host-0"}}
+	o.VolumeAffinity = map[string]*corev1.NodeSelector{
+		"prod-0-root": {NodeSelectorTerms: []corev1.NodeSelectorTerm{{MatchExpressions: []corev1.NodeSelectorRequirement{onHost}}}},
+	}
+}
+
+func TestMemberWaitsOnlyForANodeWhereItCouldRun(t *testing.T) {
+	own, spare, fenced := cordon("host-0"), cordon("host-3"), taint("host-0", corev1.TaintNodeOutOfService)
+	for name, c := range map[string]struct {
+		edits   []edit
+		awaited []string
+		failed  int
+	}{
+		"a drain":                            {[]edit{own}, []string{"host-0"}, 0},
+		"a reboot":                           {[]edit{own, notReadyFor(29 * time.Minute)}, []string{"host-0"}, 0},
+		"a node that is starting its agents": {[]edit{own, taint("host-0", "node.cilium.io/agent-not-ready")}, []string{"host-0"}, 0},
+		"a reboot that does not end":         {[]edit{own, notReadyFor(30 * time.Minute)}, nil, 1},
+		"a fenced node that is cordoned":     {[]edit{own, notReadyFor(time.Minute), fenced}, nil, 1},
+		"a cordoned node that does not suit": {[]edit{spare, notReadyFor(time.Minute)}, nil, 1},
+		"a dead node and a cordoned spare":   {[]edit{spare, suitableSpare, notReadyFor(time.Minute)}, []string{"host-3"}, 1},
+		"a drain with local disks":           {[]edit{own, spare, suitableSpare, localDisk}, []string{"host-0"}, 0},
+		"a spare that lacks its disks":       {[]edit{spare, suitableSpare, localDisk}, nil, 1},
+	} {
+		o := withPendingMember()
+		for _, change := range c.edits {
+			change(o)
+		}
+		g := quorum.Observe(o, observedAt)
+		require.Equal(t, c.awaited, o.Hosts.AwaitedNodes(g, g.Members[0]), name)
+		require.Equal(t, c.failed, o.Hosts.Failed(g), name)
+	}
+}
+
+func TestStatusIsDueAgainWhenARebootHasTakenTooLong(t *testing.T) {
+	o := withPendingMember()
+	cordon("host-0")(o)
+	notReadyFor(20 * time.Minute)(o)
+	require.Equal(t, observedAt.Add(10*time.Minute), quorum.Observe(o, observedAt).Until())
+}
+
+func TestRemedyForAnIOErrorIsToRepairTheStorage(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	paused := kubevirtv1.VirtualMachineInstanceCondition{Type: kubevirtv1.VirtualMachineInstancePaused, Status: corev1.ConditionTrue, Reason: "PausedIOError"}
+	o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, paused)
+	g := quorum.Observe(o, observedAt)
+	require.Contains(t, g.Blocker(g.Members[1]), "paused after an I/O error; repair its storage")
+	require.False(t, g.Members[0].Hangs())
+}

@@ -1,0 +1,47 @@
+package quorum
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// targetCheck is the target cluster's part in telling whether a guest hangs.
+type targetCheck int
+
+const (
+	targetNotConnected targetCheck = iota
+	// targetDoubts means that it gives no conclusive answer.
+	targetDoubts
+	targetReportsUp
+	targetReportsDown
+)
+
+func checkOf(verdict *Verdict, instance types.UID) targetCheck {
+	switch {
+	case verdict.Problem == "":
+		return targetReportsUp
+	case verdict.findsFault(instance) && !verdict.Inconclusive:
+		return targetReportsDown
+	default:
+		return targetDoubts
+	}
+}
+
+// setHungSince measures on the controller's clock. A probe that has passed since then starts the time again, also if no
+// controller saw that.
+func (g *Group) setHungSince(m *Member) {
+	if m.Phase != v1alpha1.MemberUnhealthy || !m.failsGuestCheck || m.targetCheck == targetReportsUp {
+		return
+	}
+	m.HungSince = g.observedAt
+	if previous := &m.Evidence.Previous; previous.Instance == m.Instance && previous.HungSince != nil {
+		m.HungSince = later(previous.HungSince.Time, readiness(m.Pod).LastTransitionTime.Time)
+	}
+}
+
+// Hangs reports whether an installed member fails its guest checks, and is down in the target cluster if one is connected.
+func (m *Member) Hangs() bool { return !m.HungSince.IsZero() && m.targetCheck != targetDoubts }
+
+// isCertainlyDown needs both the hosting and the target cluster to say so.
+func (m *Member) isCertainlyDown() bool { return m.Hangs() && m.targetCheck == targetReportsDown }

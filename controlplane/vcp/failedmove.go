@@ -1,0 +1,32 @@
+package vcp
+
+import (
+	"errors"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+)
+
+// failedMoves returns the errors of the attempts to move members for a drain.
+func (s *scope) failedMoves() (err error) {
+	for _, m := range s.group.Members {
+		if message := s.failedMove(m); message != "" {
+			err = errors.Join(err, provisionError{v1alpha1.ReasonRequestFailed, message})
+		}
+	}
+	return err
+}
+
+// failedMove returns "" once the member no longer needs to be moved.
+func (s *scope) failedMove(m *quorum.Member) string {
+	if m.VM == nil || m.Pod == nil {
+		return ""
+	}
+	mustLeave := m.MayVote() && s.Hosts.Cordoned(m.Host) && (nodedrain.IsLatecomer(m.Pod) || nodedrain.MustEvacuate(s.Hosts[m.Host], m.Pod))
+	if !mustLeave && !s.Hosts.Awaited(s.group, m) {
+		return ""
+	}
+	return failedmove.Of(m.VM, m.Pod)
+}

@@ -1,0 +1,48 @@
+package vcp
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// isDueForRestart reports whether health.restartAfter applies to the member now. The rollout adds the rules of every
+// restart, such as that the member would come back on its data.
+func (s *scope) isDueForRestart(m *quorum.Member) bool {
+	after := s.Plane.Spec.Health.RestartAfter.Value()
+	hasHadItsRestart := m.Evidence.Previous.RestartedInstance != "" && !isChosenForRestart(m)
+	if after <= 0 || !m.Hangs() || hasHadItsRestart {
+		return false
+	}
+	// A restart would not bring back what a restored disk lacks.
+	if m.Evidence.RestoredDisk() != nil {
+		return false
+	}
+	if remaining := m.HungSince.Add(after).Sub(s.now); remaining > 0 {
+		s.requeueIn(remaining)
+		return false
+	}
+	// The quorum rule would let two of five go. But two hangs suggest a common cause, such as storage, that a restart makes worse.
+	return s.group.First(func(peer *quorum.Member) bool {
+		return peer != m && !peer.Healthy() && peer.Phase != v1alpha1.MemberLeaving
+	}) == nil
+}
+
+// isChosenForRestart reports whether the status names the member's VMI. It must before the eviction, so that no later
+// leader can restart the member a second time.
+func isChosenForRestart(m *quorum.Member) bool {
+	return m.Instance != "" && m.Evidence.Previous.RestartedInstance == m.Instance
+}
+
+// restartedInstance returns the next value of that field in the member's status.
+func restartedInstance(m *quorum.Member, next step) types.UID {
+	switch {
+	case m.Healthy():
+		return ""
+	case next.unattended && next.member == m:
+		return m.Instance
+	default:
+		return m.Evidence.Previous.RestartedInstance
+	}
+}

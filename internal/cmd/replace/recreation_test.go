@@ -1,0 +1,110 @@
+package replace
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+func storage(size string) corev1.ResourceList {
+	return corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(size)}
+}
+
+func storageQuota(hard, used string) *corev1.ResourceQuota {
+	q := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "storage"}}
+	q.Spec.Hard = corev1.ResourceList{corev1.ResourceRequestsStorage: resource.MustParse(hard)}
+	q.Status.Used = corev1.ResourceList{corev1.ResourceRequestsStorage: resource.MustParse(used)}
+	return q
+}
+
+func fromClaim(name string) func(*quorum.Objects) {
+	return func(o *quorum.Objects) {
+		o.Plane.Spec.RootDisk.Source = &v1alpha1.DiskSource{PVC: &v1alpha1.SourceObject{Name: name}}
+	}
+}
+
+// bootsFrom lets a template name the boot disk of a member that runs on the DataVolume "own".
+func bootsFrom(name string) func(*quorum.Objects) {
+	return func(o *quorum.Objects) {
+		template := `{"spec": {"volumes": [{"name": "root", "dataVolume": {"name": "` + name + `"}}]}}`
+		o.Plane.Spec.Members = []v1alpha1.Member{{Name: replaced, Template: &runtime.RawExtension{Raw: []byte(template)}}}
+		o.Machines[0].Spec.Template.Spec.Volumes[0].DataVolume.Name = "own"
+	}
+}
+
+func TestNothingIsDeletedThatCannotBeCreatedAgain(t *testing.T) {
+	limits := &corev1.LimitRange{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "limits"}}
+	limits.Spec.Limits = []corev1.LimitRangeItem{{Type: corev1.LimitTypePersistentVolumeClaim, Max: storage("100Gi")}}
+	large := newClaim("golden", nil)
+	large.Spec.Resources.Requests = storage("400Gi")
+	for want, c := range map[string]struct {
+		edit  func(*quorum.Objects)
+		extra client.Object
+	}{
+		"ResourceQuota storage would refuse":     {extra: storageQuota("400Gi", "300Gi")},
+		"LimitRange limits would refuse":         {extra: limits},
+		`"golden" not found`:                     {edit: fromClaim("golden")},
+		"one of the disks that would be deleted": {edit: fromClaim("prod-0-root")},
+		"failed to get DataSource site/golden": {edit: func(o *quorum.Objects) {
+			o.Plane.Spec.RootDisk.SourceRef = &v1alpha1.DiskSourceRef{SourceObject: v1alpha1.SourceObject{Name: "golden"}}
+		}},
+		"user data Secret data is missing": {edit: func(o *quorum.Objects) { o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}} }},
+		"would keep its boot disk own":     {edit: bootsFrom("own")},
+		"needs the volume mistyped":        {edit: bootsFrom("mistyped")},
+		"needs more than the 120Gi of":     {edit: fromClaim("golden"), extra: large},
+	} {
+		t.Run(want, func(t *testing.T) {
+			inCluster(t, c.edit, func(t *testing.T, cluster *cluster) {
+				if c.extra != nil {
+					cluster.create(c.extra)
+				}
+				require.ErrorContains(t, cluster.run(cluster.options()), want)
+				require.Empty(t, cluster.writes)
+			})
+		})
+	}
+}
+
+func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		c.create(storageQuota("400Gi", "300Gi"))
+		var claim corev1.PersistentVolumeClaim
+		require.True(t, c.exists("prod-0-root", &claim))
+		claim.Spec.Resources.Requests = storage("100Gi")
+		require.NoError(t, c.Update(t.Context(), &claim))
+		require.NoError(t, c.run(c.options()))
+		require.Contains(t, c.out.String(), "If CDI needs temporary claims")
+	})
+}
+
+func TestSmallerDiskIsPointedOut(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		var claim corev1.PersistentVolumeClaim
+		require.True(t, c.exists("prod-0-root", &claim))
+		claim.Spec.Resources.Requests = storage("1200Gi")
+		require.NoError(t, c.Update(t.Context(), &claim))
+		require.NoError(t, c.run(c.options()))
+		require.Contains(t, c.out.String(), "prod-0-root has 120Gi, which is less than the old one")
+	})
+}
+
+func TestSourceThatCannotBeCheckedIsNotReportedAsPassed(t *testing.T) {
+	fromRegistry := func(o *quorum.Objects) {
+		o.Plane.Spec.RootDisk.Source = &v1alpha1.DiskSource{Registry: &cdiv1.DataVolumeSourceRegistry{URL: new("docker://registry.example.com/os")}}
+	}
+	inCluster(t, fromRegistry, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.DryRun = true
+		require.NoError(t, c.run(o))
+		require.Regexp(t, "(?s)source of rootDisk was not checked.*not every check could be made", c.out.String())
+	})
+}
