@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -31,6 +32,7 @@ type remedy struct {
 // remedies are tried in this order. A refusal that matches none must end by itself.
 var remedies = []remedy{
 	{`power it on|runStrategy to Always`, (*administrator).startMember},
+	{`if the guest hangs`, (*administrator).restartHungMember},
 	{`as a clone does`, (*administrator).removeClone},
 	{`add a node`, (*administrator).makeRoom},
 	{`set allowDowntime`, (*administrator).allowDowntime},
@@ -52,6 +54,7 @@ func (a *administrator) drainEveryNode() *violation {
 	}
 	for _, plane := range planeNames {
 		a.finishBoot(plane)
+		a.correctDisks([]string{plane})
 	}
 	harness.Eventually(a, a.guardAnswers, "the guard answers")
 	harness.Eventually(a, func() bool { return len(a.list(kindMaintenance, "")) == 0 }, "the maintenances have ended")
@@ -142,6 +145,22 @@ func (a *administrator) tryRemedy(r refusal, attempts map[string]*attempt) {
 
 func (a *administrator) startMember(r refusal) bool {
 	return a.patch(memberRef(kindVM, r.member), "spec: {runStrategy: Always}")
+}
+
+var restartCommand = regexp.MustCompile("restart it with `kubevirt-redfish ([^`]+)`")
+
+// restartHungMember looks at the console first. A guest that hangs has no vote to lose, which power cannot know.
+func (a *administrator) restartHungMember(r refusal) bool {
+	if vmi := a.get(memberRef(kindVMI, r.member)); vmi == nil || vmi.GetAnnotations()[guest.KeyHanging] != "true" {
+		return false
+	}
+	command := strings.Fields(restartCommand.FindStringSubmatch(r.message)[1])
+	if command[0] == "power" {
+		a.command(command, []string{"--accept-risk", "QuorumLoss", "--insecure", "--timeout", "5s"})
+	} else {
+		a.command(command, []string{"--timeout", "0"})
+	}
+	return true
 }
 
 var planeInMessage = regexp.MustCompile(`(east|west) has no member to spare`)

@@ -14,6 +14,8 @@ type installation struct {
 	hardware hardware
 	// origins identifies the content of each disk. A claim with the same origin is the disk, or a copy of it.
 	origins map[string]types.UID
+	// images has the image that each disk began as, or "".
+	images map[string]string
 	// reportedBy is the origin of the vcp that last reported it.
 	reportedBy types.UID
 	// usedBy is the UID of the vcp that last had its VM, and named the claims of that VM.
@@ -67,6 +69,9 @@ func (o *observer) isDiverted(m *member) bool {
 func (o *observer) trackInstallation(p *plane, m *member, s *snapshot) {
 	vm, vmi := o.objects.live(memberRef(kindVM, m.name)), o.objects.live(memberRef(kindVMI, m.name))
 	vcp := o.objects[memberRef(kindVCP, p.name)]
+	if vm != nil && vm.owner != "" && m.installation != nil { // a vcp also takes over a member that has left
+		m.installation.usedBy = vm.owner
+	}
 	isSurplus := vcp != nil && slices.Index(p.members, m) >= vcp.replicas
 	if m.hasLeft = isSurplus && (vm == nil || vm.leftEtcd); m.hasLeft {
 		m.hasJoined = m.hasJoined && vm != nil // scaling up again keeps a VM that is still there
@@ -105,9 +110,6 @@ func (o *observer) followData(p *plane, i *installation, vm, vmi *snapshot) {
 		i.outdated = true
 		p.settleWholeRestore()
 	}
-	if vm.owner != "" {
-		i.usedBy = vm.owner
-	}
 	i.named = vm.hardware.claims
 	if vmi != nil && vmi.ready && vmi.hardware.equal(i.hardware) && o.hasData(vmi, i) && !maps.Equal(vmi.hardware.claims, i.hardware.claims) {
 		i.hardware, i.unnoticed = vmi.hardware, true
@@ -132,12 +134,13 @@ func (p *plane) acceptRestores() {
 // newInstallation returns nil if a disk is about to go.
 func (o *observer) newInstallation(vm, vmi *snapshot) *installation {
 	i := &installation{hardware: vmi.hardware, origins: map[string]types.UID{}, usedBy: vm.owner, named: vm.hardware.claims, unnoticed: o.withdrawn}
+	i.images = map[string]string{}
 	for disk, name := range vmi.hardware.claims {
 		claim := o.objects.live(ref{kindClaim, vmi.plane, name})
 		if claim == nil || o.forfeited[claim.origin] {
 			return nil
 		}
-		i.origins[disk] = claim.origin
+		i.origins[disk], i.images[disk] = claim.origin, claim.image
 	}
 	return i
 }
@@ -149,6 +152,8 @@ func (o *observer) checkDisks(p *plane, m *member, s *snapshot, created bool) {
 	case s.kind == kindClaim && i.holds(s):
 		if s.terminating || s.gone {
 			o.checkDeletedClaim(p, m, s)
+		} else if s.image != "" && s.image != i.images[i.hardware.diskOf(s.name)] {
+			o.report(ruleOverwritten, "an image was imported into the claim %s", s.name)
 		}
 	case s.kind == kindClaim && created && i.hardware.diskOf(s.name) != "":
 		o.checkNewClaim(p, m, s)

@@ -60,7 +60,9 @@ type administrator struct {
 	tools      *proxy
 	controller controller
 	bmc, iso   string
-	lostNodes  []string
+	// images holds the URLs of the sources of root disks.
+	images    map[string]string
+	lostNodes []string
 	// drains and boots run in the background.
 	drains []*harness.Process
 	boots  map[string]*harness.Process

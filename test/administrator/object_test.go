@@ -67,6 +67,10 @@ func (a *administrator) crash(args []string) {
 	a.patch(memberRef(kindVMI, args[0]), "metadata: {annotations: {%s: crash}}", guest.KeyDo)
 }
 
+func (a *administrator) hang(args []string) {
+	a.patch(memberRef(kindVMI, args[0]), "metadata: {annotations: {%s: hang}}", guest.KeyDo)
+}
+
 // skipBackoffs stands in for the minutes that KubeVirt waits after a VMI has repeatedly been stopped before it ran.
 func (a *administrator) skipBackoffs() {
 	for _, plane := range planeNames {

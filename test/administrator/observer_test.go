@@ -15,9 +15,9 @@ type rule string
 
 const (
 	ruleDestroyed   rule = "a disk was destroyed without consent"
-	ruleBlank       rule = "a used member got a blank disk without consent"
+	ruleBlank       rule = "a used member got a new disk without consent"
 	ruleHardware    rule = "a used member got other disks or another MAC address without consent"
-	ruleOverwritten rule = "an installer ran on a used disk without consent"
+	ruleOverwritten rule = "an installer or an image overwrote a used disk without consent"
 	ruleQuorum      rule = "a disruption broke quorum"
 	ruleNeighbour   rule = "a drain that could not finish evicted a member of another control plane"
 	ruleDrain       rule = "a drain neither finished nor named a remedy that works"

@@ -50,9 +50,11 @@ const (
 
 // spec holds the parts of a VirtualizedControlPlane that vary.
 type spec struct {
-	start, preferred, spare, protected, allowDowntime bool
-	replicas                                          int
-	memory, disk, network, deletionPolicy             string
+	start, preferred, spare, protected, allowDowntime, restarts bool
+	replicas                                                    int
+	memory, disk, network, deletionPolicy                       string
+	// image is a key of the administrator's images, or "blank". size is that of the root disk.
+	image, size string
 }
 
 // setUp creates both control planes and waits until they are installed. The options are:
@@ -61,6 +63,8 @@ type spec struct {
 //	preferred        members may share a node
 //	spare            members may use the fourth node
 //	protected        spec.deletionProtection
+//	image            the root disks come from an image
+//	restarts         hung members are restarted
 //	standby          the controller has a second replica
 //	one, five        east has that many members instead of three
 //	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
@@ -71,10 +75,15 @@ func (a *administrator) setUp(options []string) {
 	a.stopController(nil) // the last run has left its Lease
 	a.startController(nil)
 	a.startBMC()
+	a.serveImages()
+	a.limitStorage()
 	for _, plane := range planeNames {
 		a.specs[plane] = &spec{
 			start: has("start"), preferred: has("preferred"), spare: has("spare"), protected: has("protected"),
-			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines", deletionPolicy: "Retain",
+			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines", deletionPolicy: "Retain", restarts: has("restarts"), image: "blank", size: usualSize,
+		}
+		if has("image") {
+			a.specs[plane].image = "first"
 		}
 	}
 	if has("one") {
@@ -133,11 +142,19 @@ func (a *administrator) applyVCP(args []string) {
 	if s.spare {
 		tolerations = "[{key: e2e-spare, operator: Exists}]"
 	}
+	restartAfter, source := "0s", "null"
+	if s.restarts {
+		restartAfter = "500ms"
+	}
+	if url := a.images[s.image]; url != "" {
+		source = fmt.Sprintf("{http: {url: %q}}", url)
+	}
 	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t, deletionPolicy: %s, allowDowntime: %t,
 	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
-	  health: {stabilization: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
+	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3,
+	  health: {stabilization: %s, restartAfter: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
-		s.disk, s.network, antiAffinity, tolerations, stabilization, a.bmc, guestAnnotations)
+		s.disk, s.network, antiAffinity, tolerations, s.size, source, stabilization, restartAfter, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}

@@ -50,6 +50,9 @@ var actions = map[string]action{
 	"memory":     {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
 	"rename":     {2, "VCP disk|network", (*administrator).rename, "undo"},
 	"undo":       {0, "VCP", (*administrator).undoRenames, ""},
+	"source":     {3, "VCP first|second|missing|blank", (*administrator).setSource, "wait correct"},
+	"size":       {2, "VCP 1Gi|20Gi|" + mistypedSize, (*administrator).setSize, "wait correct"},
+	"correct":    {0, "VCP", (*administrator).correctDisks, ""},
 	"scale-up":   {1, "VCP", (*administrator).scaleUp, "repair scale-down"},
 	"scale-down": {0, "VCP", (*administrator).scaleDown, "leave-etcd"},
 	"leave-etcd": {0, "VCP", (*administrator).leaveEtcd, ""},
@@ -70,6 +73,7 @@ var actions = map[string]action{
 	"boot":         {4, "VCP|VCP-MEMBER plain|--restart", (*administrator).boot, ""},
 
 	"crash":              {3, "MEMBER", (*administrator).crash, ""},
+	"hang":               {3, "VCP-MEMBER", (*administrator).hang, "wait"},
 	"lose-node":          {1, "MEMBER plain|fence", (*administrator).loseNode, "recover-nodes"},
 	"recover-nodes":      {0, "", (*administrator).recoverNodes, ""},
 	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
@@ -141,7 +145,7 @@ func generate(seed uint64, length int) script {
 
 func (g *generator) setup() step {
 	s := step{verb: "setup"}
-	for _, option := range []string{"start", "preferred", "spare", "standby"} {
+	for _, option := range []string{"start", "preferred", "spare", "standby", "image", "restarts"} {
 		if g.IntN(2) == 0 {
 			s.args = append(s.args, option)
 		}

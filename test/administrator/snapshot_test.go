@@ -24,6 +24,8 @@ type snapshot struct {
 	// applied is true if the administrator created it, or its DataVolume.
 	applied bool
 
+	// image is the digest of what was imported into a claim, or "".
+	image string
 	// node is that of a VMI or a pod.
 	node string
 	// ready is true for a node that is Ready, and for a VMI that runs an installed system.
@@ -92,6 +94,8 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		s.cordoned, s.planeOverrides = field[bool](o.Object, "spec.unschedulable"), annotations[planeOverridesAnnotation]
 	case kindPod:
 		s.node = field[string](o.Object, "spec.nodeName")
+	case kindClaim:
+		s.image = annotations[guest.KeyContentSHA256]
 	case kindPDB:
 		s.allowsAll = field[any](o.Object, "spec.minAvailable") == int64(0)
 	case kindVM:
@@ -105,7 +109,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 			s.hardware.claims[field[string](migrated, "volumeName")] = field[string](migrated, "sourcePVCInfo.claimName")
 		}
 		s.installer = strings.HasPrefix(annotations[guest.KeyProgram], string(guest.Installer))
-		s.ready = field[string](o.Object, "status.phase") == "Running" && annotations[guest.KeyProgram] == string(guest.OS)
+		s.ready = field[string](o.Object, "status.phase") == "Running" && annotations[guest.KeyProgram] == string(guest.OS) && annotations[guest.KeyHanging] != "true"
 	case kindVCP:
 		s.describeVCP(o)
 	}

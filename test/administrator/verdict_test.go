@@ -243,6 +243,9 @@ var stories = map[string]struct {
 		s.confirm()
 		s.createBlank("east-0-etcd", false)
 	}, ""},
+	"an import into a used claim": {func(s *story) {
+		s.write(memberRef(kindClaim, "east-0-root"), func(o *snapshot) { o.image = "second" })
+	}, ruleOverwritten},
 	"another MAC address": {func(s *story) { s.changeMAC("east-0") }, ruleHardware},
 	"a confirmed MAC address": {func(s *story) {
 		s.confirm()
