@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // memberService gives a member a fixed address.
@@ -36,19 +38,25 @@ type controlPlane struct {
 	name string
 }
 
-// install creates the control plane from a manifest with a placeholder for the BMC's URL, and waits until it is healthy.
-func (p *controlPlane) install(t *testing.T, manifest string, ips []string, iso string) {
+// apply creates the objects of a manifest, and gives the members these addresses.
+func (p *controlPlane) apply(t *testing.T, manifest string, ips []string) {
 	t.Helper()
 	for i, ip := range ips {
 		create(t, p.namespace, fmt.Sprintf(memberService, p.member(t, i).name, ip))
 	}
-	create(t, p.namespace, fmt.Sprintf(manifest, p.bmc))
+	kubectl(t, "-n", p.namespace, "apply", "-f", harness.File(t, manifest))
 	t.Cleanup(func() {
 		if t.Failed() {
-			t.Log(kubectl(t, "-n", p.namespace, "get", "vcp", p.name, "-o", "yaml"))
+			t.Log(kubectl(t, "-n", p.namespace, "get", "vcp,datavolumes", "-o", "yaml"))
 		}
 		kubectl(t, "-n", p.namespace, "delete", "services", "--all") // their addresses are fixed
 	})
+}
+
+// install creates the control plane from a manifest with a placeholder for the BMC's URL, and waits until it is healthy.
+func (p *controlPlane) install(t *testing.T, manifest string, ips []string, iso string) {
+	t.Helper()
+	p.apply(t, fmt.Sprintf(manifest, p.bmc), ips)
 	require.NoError(t, p.wait(t.Context(), t, "condition=Provisioned"))
 	shell.Run(t, "kubevirt-redfish", "boot", p.name, "-n", p.namespace, "--iso", iso, "--insecure", "--timeout", timeout.String())
 	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))

@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The subtests share one installation, and each verifies the writes of the earlier ones too.
@@ -35,6 +37,7 @@ func TestKubeadmClusterKeepsEveryAcknowledgedWrite(t *testing.T) {
 			require.Equal(t, "1600Mi", p.member(t, i).vmi().Spec.Domain.Memory.Guest.String())
 		}
 	})
+	p.test(t, "a guest whose kernel hangs is restarted", p.hangKernel)
 	p.test(t, "replace", p.replaceFirstMember)
 }
 
@@ -75,11 +78,37 @@ func (p *kubeadmPlane) drainBesideAStoppedEtcd(t *testing.T) {
 	})
 }
 
+const etcdctl = "etcdctl --endpoints 127.0.0.1:2382 --dial-timeout 30s --command-timeout 30s"
+
+// crashKernel first turns off the reboot that would follow a panic.
+const crashKernel = "echo 0 > /proc/sys/kernel/panic; (sleep 2; echo c > /proc/sysrq-trigger) > /dev/null 2>&1 &"
+
+func (p *kubeadmPlane) hangKernel(t *testing.T) {
+	hung, start := p.member(t, 1).vmi().UID, time.Now()
+	p.writeDuring(t, [3][]string{1: {"boot system uefi"}}, func(ctx context.Context) error {
+		if _, err := runInGuest(ctx, 1, crashKernel); err != nil {
+			return err
+		}
+		return p.wait(ctx, t, "jsonpath={.status.members[1].restartedInstance}="+string(hung))
+	})
+	t.Logf("the member was healthy again after %s", time.Since(start).Round(time.Second))
+	require.NotEqual(t, hung, p.member(t, 1).vmi().UID)
+	requireThreeVoters(t, 1)
+	require.NotEmpty(t, kubectl(t, "-n", p.namespace, "get", "events", "--field-selector", "reason=RestartHungMember", "-o", "name"))
+}
+
+// requireThreeVoters asks the etcd of one member.
+func requireThreeVoters(t *testing.T, index int) {
+	members, err := runInGuest(t.Context(), index, etcdctl+" member list")
+	require.NoError(t, err)
+	require.Regexp(t, `^(\w+, started, kubeadm-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
+}
+
 // replaceFirstMember follows the guide to recovering a member.
 func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
-	const etcdctl = "etcdctl --endpoints 127.0.0.1:2382 --dial-timeout 30s --command-timeout 30s"
+	kubectl(t, "-n", p.namespace, "apply", "-f", harness.File(t, userData(0, "run-kubeadm join")))
 	name := p.member(t, 0).name
-	p.writeDuring(t, [3][]string{reinstallation}, func(ctx context.Context) error {
+	p.writeDuring(t, [3][]string{restart}, func(ctx context.Context) error {
 		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "vm/"+name, "-n", p.namespace, "--insecure"); err != nil {
 			return err
 		}
@@ -89,14 +118,10 @@ func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
 		if err := execute(ctx, t, "kubectl", "--kubeconfig", p.kubeconfig, "delete", "node", name); err != nil {
 			return err
 		}
-		both, ctx := errgroup.WithContext(ctx)
-		both.Go(func() error {
-			return execute(ctx, t, "kubevirt-redfish", "replace", name, "-n", p.namespace, "--left-etcd", "--yes", "--iso", p.installer, "--insecure")
-		})
-		both.Go(func() error { return runKubeadm(ctx, t, 0, "join") })
-		return both.Wait()
+		if err := execute(ctx, t, "kubevirt-redfish", "replace", name, "-n", p.namespace, "--left-etcd", "--yes"); err != nil {
+			return err
+		}
+		return awaitKubeadm(ctx, 0)
 	})
-	members, err := runInGuest(t.Context(), 0, etcdctl+" member list")
-	require.NoError(t, err)
-	require.Regexp(t, `^(\w+, started, kubeadm-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
+	requireThreeVoters(t, 0)
 }

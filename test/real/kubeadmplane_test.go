@@ -30,12 +30,26 @@ metadata: {name: kubeadm}
 spec:
   cpu: 1
   memory: 1536Mi
-  rootDisk: {size: 2Gi}
-  networks: [{name: pod, macAddresses: ["02:e7:cd:00:01:00", "02:e7:cd:00:01:01", "02:e7:cd:00:01:02"]}]
-  health: {stabilization: 5s}
+  start: true
+  rootDisk: {size: 2Gi, source: {http: {url: %q}}}
+  userData: {secretNames: [kubeadm-0, kubeadm-1, kubeadm-2]}
+  terminationGracePeriodSeconds: 90
+  health: {stabilization: 5s, restartAfter: 90s}
   template: {spec: {domain: {cpu: {model: qemu64}, devices: {rng: {}}}}}
   bmc: {url: %q}
 `
+	userDataSecret = `---
+apiVersion: v1
+kind: Secret
+metadata: {name: kubeadm-%[1]d}
+stringData:
+  userdata: |
+    #!/bin/sh
+    configure-node kubeadm-%[1]d %[2]s
+    %[3]s
+`
+	// joinAfter lets one member join at a time, as etcd requires.
+	joinAfter = "until wget -qO- --post-data 'test -e /etc/joined' http://%s/cgi-bin/shell; do sleep 10; done; run-kubeadm join"
 )
 
 // maxWriteGap allows for an election and for the balancer's checks. It is shorter than any restart of a member, so a
@@ -50,32 +64,42 @@ var (
 // kubeadmPlane is a control plane whose guests form a Kubernetes cluster with stacked etcd, behind HAProxy.
 type kubeadmPlane struct {
 	controlPlane
-	installer  string // URL of the ISO
 	kubeconfig string // path of kubeadm's admin.conf
 	api        harness.Client
 	// acknowledged are the ConfigMaps that the cluster has accepted, as kubectl names them.
 	acknowledged []string
 }
 
-// installKubeadm adds one member at a time, which leaves each enough CPU time to start.
+// userData returns the Secret of a member that runs the script at its first boot.
+func userData(index int, script string) string {
+	return fmt.Sprintf(userDataSecret, index, kubeadmIPs[index], script)
+}
+
+// installKubeadm applies one manifest, in which the Secrets come last, and then only waits.
 func installKubeadm(t *testing.T) *kubeadmPlane {
 	if !kubeadmSelected {
 		t.Skip("needs the kubeadm image: make test-target-guests")
 	}
 	p := &kubeadmPlane{controlPlane: controlPlane{newCluster(t, gatesOff), "kubeadm"}}
-	p.installer = serveAt(t, bridgeIP+":0", http.FileServer(http.Dir(filepath.Join(labState, "kubeadm")))) + "/installer.iso"
-	p.install(t, kubeadmManifest, kubeadmIPs, p.installer)
-	t.Cleanup(func() { logGuestsIfFailed(t) })
-
+	image := serveAt(t, bridgeIP+":0", http.FileServer(http.Dir(filepath.Join(labState, "kubeadm")))) + "/disk.img"
 	var apiServers []string
 	for _, ip := range kubeadmIPs {
 		apiServers = append(apiServers, ip+":6443")
 	}
 	targetcluster.StartBalancer(t, os.Getenv("HAPROXY"), kubeadmEndpoint, apiServers)
-	for i, command := range []string{"init", "join", "join"} {
-		require.NoError(t, runKubeadm(t.Context(), t, i, command))
+
+	start := time.Now()
+	p.apply(t, fmt.Sprintf(kubeadmManifest, image, p.bmc)+userData(0, "run-kubeadm init")+
+		userData(1, fmt.Sprintf(joinAfter, kubeadmIPs[0]))+userData(2, fmt.Sprintf(joinAfter, kubeadmIPs[1])), kubeadmIPs)
+	t.Cleanup(func() { logGuestsIfFailed(t) })
+	for i := range kubeadmIPs {
+		require.NoError(t, awaitKubeadm(t.Context(), i))
+		t.Logf("member %d is in the cluster after %s", i, time.Since(start).Round(time.Second))
+		require.Equal(t, []string{"boot system uefi"}, p.member(t, i).bootLog())
 	}
 	p.logIn(t)
+	kubectl(t, "--kubeconfig", p.kubeconfig, "wait", "node/kubeadm-0", "node/kubeadm-1", "node/kubeadm-2", "--for=condition=Ready", "--timeout", timeout.String())
+	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))
 	return p
 }
 
@@ -113,19 +137,16 @@ func (p *kubeadmPlane) writeDuring(t *testing.T, want [3][]string, operation fun
 	}
 }
 
-// runKubeadm waits for a member's system, and runs "init" or "join" there.
-func runKubeadm(ctx context.Context, t *testing.T, index int, command string) error {
-	err := wait.PollUntilContextTimeout(ctx, 2*time.Second, timeout, true, func(ctx context.Context) (bool, error) {
-		_, err := runInGuest(ctx, index, "true")
+// awaitKubeadm waits until the member's user data has made it part of the cluster.
+func awaitKubeadm(ctx context.Context, index int) error {
+	err := wait.PollUntilContextTimeout(ctx, 5*time.Second, 2*timeout, true, func(ctx context.Context) (bool, error) {
+		_, err := runInGuest(ctx, index, "test -e /etc/joined")
 		return err == nil, nil
 	})
 	if err != nil {
-		return fmt.Errorf("member %d does not answer: %w", index, err)
+		return fmt.Errorf("kubeadm has not finished on member %d: %w", index, err)
 	}
-	start := time.Now()
-	_, err = runInGuest(ctx, index, "run-kubeadm "+command)
-	t.Logf("kubeadm %s took %s on member %d", command, time.Since(start).Round(time.Second), index)
-	return err
+	return nil
 }
 
 var guestClient = &http.Client{Timeout: timeout, Transport: &http.Transport{DisableKeepAlives: true}}

@@ -1,5 +1,5 @@
 #!/bin/bash
-# build.sh STATE: links the images of a kubeadm node to STATE/kubeadm. They are built once, in the cache that holds the lab's node image.
+# build.sh STATE: links the image of a kubeadm node to STATE/kubeadm. It is built once, in the cache that holds the lab's node image.
 set -euo pipefail
 state=$(realpath "$1")
 isos=$(readlink "$state/image/isos")
@@ -11,7 +11,7 @@ flock 9
 source ../cache.sh
 mapfile -t guest < <(find guest -type f | sort)
 packages=$cache/kubeadm-packages-$(digest ../apt.sh packages.sh)
-images=$cache/kubeadm-images-$(digest <(echo "$packages $isos") images.sh "${guest[@]}")
+images=$cache/kubeadm-images-$(digest <(echo "$packages") images.sh "${guest[@]}")
 cached "$packages" ./packages.sh
-cached "$images" unshare --mount --net ./images.sh "$packages" "$isos/installer.iso"
+cached "$images" unshare --mount --net ./images.sh "$packages"
 ln -sfn "$images" "$state/kubeadm"

@@ -1,11 +1,11 @@
 #!/bin/bash
-# images.sh PACKAGES INSTALLER DIR: builds into DIR a node's disk for UEFI (disk.img), and a copy of the lab's installer that writes
-# it (installer.iso). It needs a mount namespace of its own, and continues in PACKAGES, which has the tools.
+# images.sh PACKAGES DIR: builds into DIR a node's disk for UEFI (disk.img). It needs a mount namespace of its own, and continues in
+# PACKAGES, which has the tools.
 set -euo pipefail
-if [ $# = 3 ]; then
-  mkdir -p "$3/work"
-  cp -r "$(dirname "$0")"/{images.sh,guest} "$2" "$3/work"
-  mount --bind "$3" "$1/run"
+if [ $# = 2 ]; then
+  mkdir -p "$2/work"
+  cp -r "$(dirname "$0")"/{images.sh,guest} "$2/work"
+  mount --bind "$2" "$1/run"
   exec env -i PATH=/usr/sbin:/usr/bin chroot "$1" bash /run/work/images.sh
 fi
 cd "$(dirname "$0")"
@@ -41,7 +41,7 @@ mv guest/initrd.sh initrd/init
 declare -A seen
 n=10 # numbered in the order in which they have to be loaded
 for module in $(modprobe -S "$(ls /usr/lib/modules)" -a --show-depends \
-  virtio_{pci,blk,net,console} button evdev crc32c_generic ext4 overlay | grep -o '/.*xz'); do
+  virtio_{pci,blk,net,console} button evdev crc32c_generic ext4 overlay isofs | grep -o '/.*xz'); do
   [ -n "${seen[$module]-}" ] || xz -dc < "$module" > "initrd/$n.ko"
   seen[$module]=1
   n=$((n + 1))
@@ -61,5 +61,4 @@ truncate -s 1G ../disk.img
 printf 'start=1MiB, size=31MiB, type=uefi\nstart=32MiB\n' | sfdisk --quiet ../disk.img
 truncate -s 1M ../disk.img
 cat esp.img root.img >> ../disk.img
-xorriso -report_about warning -indev installer.iso -outdev ../installer.iso -map ../disk.img /system.iso -boot_image any replay
 rm -r ../work
