@@ -63,7 +63,7 @@ func (c *Checker) missingIn(ctx context.Context, namespace string) ([]Permission
 	}
 	missing := slices.DeleteFunc(slices.Clone(shippedRoles().perNamespace), func(p Permission) bool {
 		covered, _ := validation.Covers(granted, []rbacv1.PolicyRule{{Verbs: []string{p.Verb}, APIGroups: []string{p.Group}, Resources: []string{p.Resource}}})
-		return covered
+		return covered || !RequiredByController(p)
 	})
 	if len(missing) == 0 {
 		return nil, nil

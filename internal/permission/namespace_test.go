@@ -1,6 +1,7 @@
 package permission
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -40,7 +41,8 @@ func TestListedNamespacesAreReportedButNeverPreventTheStart(t *testing.T) {
 
 	require.NoError(t, c.Check(t.Context()))
 	require.Empty(t, c.Missing())
-	require.Equal(t, len(shippedRoles().perNamespace), c.Count())
+	isOptional := func(p Permission) bool { return !RequiredByController(p) }
+	require.Len(t, slices.DeleteFunc(slices.Clone(shippedRoles().perNamespace), isOptional), c.Count())
 	require.Regexp(t, "^the controller cannot manage the control planes in unbound; .*; bind the ClusterRole "+ControllerNamespaceRole, c.Problem())
 
 	a.bound = append(a.bound, "unbound")
