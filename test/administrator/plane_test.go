@@ -149,10 +149,11 @@ func (a *administrator) applyVCP(args []string) {
 	if url := a.images[s.image]; url != "" {
 		source = fmt.Sprintf("{http: {url: %q}}", url)
 	}
+	// A guest that hangs before it was seen healthy has no remedy until startTimeout, which must be well below -patience.
 	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t, deletionPolicy: %s, allowDowntime: %t,
 	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
 	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3,
-	  health: {stabilization: %s, restartAfter: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
+	  health: {stabilization: %s, restartAfter: %s, startTimeout: 1m}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
 		s.disk, s.network, antiAffinity, tolerations, s.size, source, stabilization, restartAfter, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
