@@ -74,13 +74,17 @@ func TestNothingIsDeletedThatCannotBeCreatedAgain(t *testing.T) {
 	}
 }
 
+func (c *cluster) setRootSize(size string) {
+	var claim corev1.PersistentVolumeClaim
+	require.True(c.t, c.exists("prod-0-root", &claim))
+	claim.Spec.Resources.Requests = storage(size)
+	require.NoError(c.t, c.Update(c.t.Context(), &claim))
+}
+
 func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		c.create(storageQuota("400Gi", "300Gi"))
-		var claim corev1.PersistentVolumeClaim
-		require.True(t, c.exists("prod-0-root", &claim))
-		claim.Spec.Resources.Requests = storage("100Gi")
-		require.NoError(t, c.Update(t.Context(), &claim))
+		c.setRootSize("100Gi")
 		require.NoError(t, c.run(c.options()))
 		require.Contains(t, c.out.String(), "If CDI needs temporary claims")
 	})
@@ -88,10 +92,7 @@ func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
 
 func TestSmallerDiskIsPointedOut(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
-		var claim corev1.PersistentVolumeClaim
-		require.True(t, c.exists("prod-0-root", &claim))
-		claim.Spec.Resources.Requests = storage("1200Gi")
-		require.NoError(t, c.Update(t.Context(), &claim))
+		c.setRootSize("1200Gi")
 		require.NoError(t, c.run(c.options()))
 		require.Contains(t, c.out.String(), "prod-0-root has 120Gi, which is less than the old one")
 	})
