@@ -33,3 +33,18 @@ func TestMemberIsNotRestartedOntoAClaimThatIsBeingDeleted(t *testing.T) {
 	o.Claims["added"].DeletionTimestamp = new(metav1.NewTime(fixture.Started))
 	require.Contains(t, blocker(), want)
 }
+
+func TestRemedyForAHangNamesNoRestartThatWouldLoseTheDisk(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Instances[0].Status.Conditions = nil
+	blocker := func() string {
+		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+		return g.Blocker(g.Members[1])
+	}
+	require.Contains(t, blocker(), "restart it with")
+
+	o.Claims["prod-0-root"].DeletionTimestamp = new(metav1.NewTime(fixture.Started))
+	require.NotContains(t, blocker(), "restart it with")
+	require.Contains(t, blocker(), "prod-0-root is being deleted")
+	require.Contains(t, blocker(), "kubevirt-redfish replace -n cp1 prod-0")
+}

@@ -85,8 +85,11 @@ func (g *Group) checkRemedy(m *Member) string {
 	return cmp.Or(problemRemedies[m.Problem], phaseRemedies[m.Phase])
 }
 
-// hangRemedy names the restart first, because it is the commonest repair and loses no data.
+// hangRemedy names the restart first, because it is the commonest repair, unless the member would not come back from it.
 func (g *Group) hangRemedy(m *Member) string {
+	if m.Hindrance != "" {
+		return problemRemedies[m.Problem] + "; if it hangs, a restart would not restore it: " + m.Hindrance
+	}
 	command := "power restart --force vm/" + m.Name
 	if g.Managed && !g.OutOfScope && g.Refusal(m) == nil { // otherwise the rollout would wait for other members
 		command = "rolling-restart " + g.Name + " --member " + m.Name

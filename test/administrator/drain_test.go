@@ -32,7 +32,7 @@ type remedy struct {
 // remedies are tried in this order. A refusal that matches none must end by itself.
 var remedies = []remedy{
 	{`power it on|runStrategy to Always`, (*administrator).startMember},
-	{`if the guest hangs`, (*administrator).restartHungMember},
+	{`restart it with`, (*administrator).restartHungMember},
 	{`as a clone does`, (*administrator).removeClone},
 	{`add a node`, (*administrator).makeRoom},
 	{`set allowDowntime`, (*administrator).allowDowntime},
