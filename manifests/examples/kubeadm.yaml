@@ -19,7 +19,9 @@ spec:
   userData:
     secretNames: [prod-0-user-data, prod-1-user-data, prod-2-user-data]
   networks:
-    - {name: machines, networkAttachmentDefinition: machines}
+    - name: machines
+      networkAttachmentDefinition: machines
+      macAddresses: ["02:00:5e:00:53:20", "02:00:5e:00:53:21", "02:00:5e:00:53:22"] # each Secret's networkdata has one
   health:
     restartAfter: 5m
     target: {secretName: prod-target} # kubevirt-redfish connect creates it
@@ -41,7 +43,8 @@ stringData:
     version: 2
     ethernets:
       machines:
-        match: {name: "en*"}
+        match: {macaddress: "02:00:5e:00:53:20"}
+        set-name: machines
         addresses: [192.0.2.20/24]
         routes: [{to: 0.0.0.0/0, via: 192.0.2.1}]
         nameservers: {addresses: [192.0.2.2]}
@@ -65,7 +68,8 @@ stringData:
     version: 2
     ethernets:
       machines:
-        match: {name: "en*"}
+        match: {macaddress: "02:00:5e:00:53:21"}
+        set-name: machines
         addresses: [192.0.2.21/24]
         routes: [{to: 0.0.0.0/0, via: 192.0.2.1}]
         nameservers: {addresses: [192.0.2.2]}
@@ -89,7 +93,8 @@ stringData:
     version: 2
     ethernets:
       machines:
-        match: {name: "en*"}
+        match: {macaddress: "02:00:5e:00:53:22"}
+        set-name: machines
         addresses: [192.0.2.22/24]
         routes: [{to: 0.0.0.0/0, via: 192.0.2.1}]
         nameservers: {addresses: [192.0.2.2]}
