@@ -112,7 +112,8 @@ const (
 	// outranks the other reasons.
 	ReasonDiskLost = "DiskLost"
 	// ReasonHostMaintenance is set while every degraded member is stopping on a cordoned node or waiting for one, and
-	// while the only degraded member starts again after that. It is not set if a failed node is why a member has none. The drain need not come from a HostMaintenance.
+	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance. It is not
+	// set if a member could run on a node that has failed.
 	ReasonHostMaintenance = "HostMaintenance"
 	// ReasonMemberMissing is set while an installed member has no VM.
 	ReasonMemberMissing = "MemberMissing"

@@ -1,18 +1,25 @@
 package replace
 
 import (
+	"context"
+	"errors"
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 )
 
 func storage(size string) corev1.ResourceList {
@@ -108,4 +115,34 @@ func TestSourceThatCannotBeCheckedIsNotReportedAsPassed(t *testing.T) {
 		require.NoError(t, c.run(o))
 		require.Regexp(t, "(?s)source of rootDisk was not checked.*not every check could be made", c.out.String())
 	})
+}
+
+func TestUnreadableUserDataIsJudgedByTheControllersStatus(t *testing.T) {
+	for problem, want := range map[string]string{
+		"": "Secret data was not checked",
+		"its user data Secret data does not exist": "user data Secret data is missing",
+	} {
+		withUserData := func(o *quorum.Objects) {
+			o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}}
+			o.Plane.Status.Members[0].UserDataProblem = problem
+			source := kubevirtv1.VolumeSource{CloudInitNoCloud: &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "data"}}}
+			spec := &o.Machines[0].Spec.Template.Spec
+			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: userdata.Disk, VolumeSource: source})
+		}
+		inCluster(t, withUserData, func(t *testing.T, c *cluster) {
+			c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{
+				Get: func(ctx context.Context, api client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+					if _, isSecret := o.(*corev1.Secret); isSecret {
+						return apierrors.NewForbidden(corev1.Resource("secrets"), key.Name, errors.New("denied"))
+					}
+					return api.Get(ctx, key, o, options...)
+				},
+			})
+			o := c.options()
+			o.DryRun = true
+			err := c.run(o)
+			require.Equal(t, problem != "", err != nil, err)
+			require.Contains(t, fmt.Sprint(c.out.String(), err), want)
+		})
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -97,8 +96,9 @@ func (r *replacement) checkUserData(ctx context.Context, s *state) error {
 	var secret corev1.Secret
 	err := r.client.Get(ctx, client.ObjectKey{Namespace: r.Member.Namespace, Name: name}, &secret)
 	isDenied := apierrors.IsForbidden(err)
+	hasReportedProblem := s.member.Evidence.Previous.UserDataProblem != "" && (s.member.VM == nil || userdata.SecretOf(s.member.VM) == name)
 	switch {
-	case isDenied && !strings.Contains(s.member.Evidence.Previous.UserDataProblem, " "+name+" "): // the controller may know more
+	case isDenied && !hasReportedProblem:
 		r.noteUnchecked("The Secret " + name + " was not checked: permission to get it is denied.")
 		return nil
 	case client.IgnoreNotFound(err) != nil && !isDenied:
