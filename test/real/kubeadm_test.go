@@ -118,10 +118,24 @@ func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
 		if err := execute(ctx, t, "kubectl", "--kubeconfig", p.kubeconfig, "delete", "node", name); err != nil {
 			return err
 		}
-		if err := execute(ctx, t, "kubevirt-redfish", "replace", name, "-n", p.namespace, "--left-etcd", "--yes"); err != nil {
+		if err := p.replace(ctx, t, name); err != nil {
 			return err
 		}
 		return awaitKubeadm(ctx, 0)
 	})
 	requireThreeVoters(t, 0)
+}
+
+// replace follows the guide's advice for one refusal. If the member led etcd, the others may not answer until their election ends.
+func (p *kubeadmPlane) replace(ctx context.Context, t *testing.T, member string) error {
+	for {
+		out, err := shell.Output(ctx, "kubevirt-redfish", "replace", member, "-n", p.namespace, "--left-etcd", "--yes")
+		t.Log(out, err)
+		if err == nil || !strings.Contains(err.Error(), "other members must be healthy") {
+			return err
+		}
+		if err := p.wait(ctx, t, "jsonpath={.status.healthyMembers}=2"); err != nil {
+			return err
+		}
+	}
 }
