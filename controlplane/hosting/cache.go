@@ -78,7 +78,7 @@ func stripUnusedFields(object any) (any, error) {
 		maps.DeleteFunc(o.Annotations, func(key, _ string) bool { return !slices.Contains(member.ClaimKeys, key) })
 		maps.DeleteFunc(o.Labels, func(key, _ string) bool { return !slices.Contains(member.ClaimKeys, key) })
 		o.Spec.AccessModes, o.Spec.Selector, o.Spec.DataSourceRef = nil, nil, nil
-		o.Status = corev1.PersistentVolumeClaimStatus{}
+		o.Status = corev1.PersistentVolumeClaimStatus{Capacity: o.Status.Capacity, AllocatedResourceStatuses: o.Status.AllocatedResourceStatuses}
 	case *corev1.PersistentVolume:
 		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}
 	}

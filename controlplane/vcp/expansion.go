@@ -18,7 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// expandDisks raises the requests of a member's claims to the sizes in the spec. It leaves a claim alone until the
+// expandDisks adjusts the requests of a member's claims to the sizes in the spec. It leaves a claim alone until the
 // control plane has accepted it, and while it is the source of a storage migration, whose destination must not be smaller.
 func (s *scope) expandDisks(ctx context.Context, m *quorum.Member) (err error) {
 	for _, wanted := range member.DisksOf(member.TemplateOf(s.desired[m.Name])) {
@@ -30,15 +30,45 @@ func (s *scope) expandDisks(ctx context.Context, m *quorum.Member) (err error) {
 		if !isBound || d.Unpopulated || d.Claim.Spec.Resources.Requests.Storage().IsZero() || member.AssignmentOf(d.Claim).AcceptedBy != s.Plane.UID {
 			continue
 		}
-		switch size := volume.Spec.Storage.Resources.Requests.Storage(); s.compareSize(d.Claim, size) {
-		case -1:
-			err = errors.Join(err, s.expandClaim(ctx, d.Claim, size))
-		case +1:
-			s.wrongSizes = append(s.wrongSizes, fmt.Sprintf(
-				"PersistentVolumeClaim %s is larger than %s, and a disk cannot shrink; a replacement gets that size", d.ClaimName, size))
-		}
+		err = errors.Join(err, s.resizeClaim(ctx, d.Claim, volume.Spec.Storage.Resources.Requests.Storage()))
 	}
 	return err
+}
+
+func (s *scope) resizeClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
+	requested, capacity := claim.Spec.Resources.Requests.Storage(), claim.Status.Capacity.Storage()
+	isExpanding := !capacity.IsZero() && capacity.Cmp(*requested) < 0
+	isRejected := claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage] == corev1.PersistentVolumeClaimControllerResizeInfeasible
+	switch comparison := s.compareSize(claim, size); {
+	case isExpanding && isRejected:
+		return s.lowerRejectedRequest(ctx, claim, size)
+	case comparison < 0:
+		return s.expandClaim(ctx, claim, size)
+	case comparison > 0 && isExpanding:
+		s.noteWrongSize("PersistentVolumeClaim %s has %s, and its expansion to %s is pending; that is withdrawn only if the storage rejects it",
+			claim.Name, capacity, requested)
+	case comparison > 0:
+		s.noteWrongSize("PersistentVolumeClaim %s is larger than %s, and a disk cannot shrink; a replacement gets that size", claim.Name, size)
+	}
+	return nil
+}
+
+func (s *scope) noteWrongSize(format string, args ...any) {
+	s.wrongSizes = append(s.wrongSizes, fmt.Sprintf(format, args...))
+}
+
+// lowerRejectedRequest follows a corrected size. The rejected request would otherwise prevent every later expansion.
+func (s *scope) lowerRejectedRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
+	request := resource.MustParse("1Mi") // Kubernetes accepts a lower request only above the capacity
+	request.Add(*claim.Status.Capacity.Storage())
+	if wanted := quota.Request(size, claim.Spec.VolumeMode); wanted.Cmp(request) > 0 {
+		request = wanted
+	}
+	if rejected := claim.Spec.Resources.Requests.Storage(); request.Cmp(*rejected) >= 0 {
+		s.noteWrongSize("the storage cannot expand PersistentVolumeClaim %s to %s; see its Events, and lower the size", claim.Name, rejected)
+		return nil
+	}
+	return s.setRequest(ctx, claim, request)
 }
 
 // compareSize returns -1 if the claim is too small for a disk of that size, +1 if it was made for a larger one, and else 0.
@@ -78,11 +108,14 @@ func (s *scope) expandClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 		}
 	}
 	if !ptr.Deref(class.AllowVolumeExpansion, false) {
-		s.wrongSizes = append(s.wrongSizes, fmt.Sprintf(
-			"PersistentVolumeClaim %s is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", claim.Name, size))
+		s.noteWrongSize("PersistentVolumeClaim %s is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", claim.Name, size)
 		return nil
 	}
+	return s.setRequest(ctx, claim, quota.Request(size, claim.Spec.VolumeMode))
+}
+
+func (s *scope) setRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, request resource.Quantity) error {
 	return s.changeClaim(ctx, claim, func(claim *corev1.PersistentVolumeClaim) {
-		claim.Spec.Resources.Requests[corev1.ResourceStorage] = quota.Request(size, claim.Spec.VolumeMode)
+		claim.Spec.Resources.Requests[corev1.ResourceStorage] = request
 	})
 }

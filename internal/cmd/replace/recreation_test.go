@@ -105,6 +105,18 @@ func TestSmallerDiskIsPointedOut(t *testing.T) {
 	})
 }
 
+func TestDiskIsNotCalledSmallerThanAnExpansionThatNeverHappened(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		c.setRootSize("1200Gi")
+		var claim corev1.PersistentVolumeClaim
+		require.True(t, c.exists("prod-0-root", &claim))
+		claim.Status.Capacity = storage("128Gi")
+		require.NoError(t, c.Status().Update(t.Context(), &claim))
+		require.NoError(t, c.run(c.options()))
+		require.NotContains(t, c.out.String(), "less than the old one")
+	})
+}
+
 func TestSourceThatCannotBeCheckedIsNotReportedAsPassed(t *testing.T) {
 	fromRegistry := func(o *quorum.Objects) {
 		o.Plane.Spec.RootDisk.Source = &v1alpha1.DiskSource{Registry: &cdiv1.DataVolumeSourceRegistry{URL: new("docker://registry.example.com/os")}}

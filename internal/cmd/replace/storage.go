@@ -58,10 +58,16 @@ func (r *replacement) checkStorage(ctx context.Context, disks []*cdiv1.DataVolum
 func (r *replacement) noteSmallerDisk(disk *cdiv1.DataVolume, request int64, old []client.Object) {
 	for _, o := range old {
 		claim, isClaim := o.(*corev1.PersistentVolumeClaim)
-		if isClaim && claim.Name == disk.Name && request < claim.Spec.Resources.Requests.Storage().Value()*9/10 { // allows for CDI's overhead
+		if isClaim && claim.Name == disk.Name && request < sizeOf(claim)*9/10 { // allows for CDI's overhead
 			r.notes = append(r.notes, fmt.Sprintf("The new disk %s has %s, which is less than the old one.", disk.Name, disk.Spec.Storage.Resources.Requests.Storage()))
 		}
 	}
+}
+
+// sizeOf ignores an expansion that has not happened, and capacity that nobody has asked for.
+func sizeOf(claim *corev1.PersistentVolumeClaim) int64 {
+	requested := claim.Spec.Resources.Requests.Storage().Value()
+	return min(requested, cmp.Or(claim.Status.Capacity.Storage().Value(), requested))
 }
 
 // list leaves a note if the permission is denied, because the command has never required these.
