@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // Member is one VM of a control plane: its observed state and the phase derived from it.
@@ -182,8 +183,12 @@ func (m *Member) checkDisks() {
 func (m *Member) explainDisks() {
 	d := m.Evidence.Faulty()
 	m.lacksDisk = d != nil && !m.MayVote() && !m.Evidence.Replacing
-	if m.Unschedulable && d != nil && d.Fault != member.Replaced { // KubeVirt reports a missing claim as a lack of nodes
+	switch { // KubeVirt reports a missing claim as a lack of nodes
+	case !m.Unschedulable:
+	case d != nil && d.Fault != member.Replaced:
 		m.Unschedulable, m.Problem = false, "its "+d.String()
+	case claimNotFound.MatchString(m.SchedulerMessage()): // a new disk or a medium
+		m.Unschedulable, m.Problem = false, text.Excerpt(m.SchedulerMessage())
 	}
 	switch {
 	case m.Problem != "", m.Evidence.Replacing:

@@ -118,6 +118,9 @@ func isStopping(m *Member) bool {
 // volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
 var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinity|volume node affinity conflict`)
 
+// claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
+var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)
+
 func (o *Objects) setPending(m *Member) {
 	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
 	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {

@@ -104,6 +104,16 @@ func TestMissingClaimIsReportedAndNotBlamedOnTheNodes(t *testing.T) {
 	require.Equal(t, "PersistentVolumeClaim prod-0-root does not exist", s.reportOf("prod-0").LostDisk)
 }
 
+func TestClaimThatWasNeverCreatedIsNotBlamedOnTheNodes(t *testing.T) {
+	const message = "PVC cp1/prod-0-root does not exist, waiting for it to appear"
+	s := newTestEnv(t, withoutDisks, func(o *quorum.Objects) {
+		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: message}},
+		}
+	})
+	require.Equal(t, "prod-0 is not running: "+message, s.requireCondition(v1alpha1.Placed, "False", "NotRunning"))
+}
+
 func TestUsedMemberGetsABlankDiskOnlyAfterAConfirmationThatIsThenSpent(t *testing.T) {
 	s := newTestEnv(t)
 	powerOff(s, "prod-0")
