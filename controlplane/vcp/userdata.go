@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -35,13 +36,17 @@ func (s *scope) checkUserData(ctx context.Context) (failure error) {
 	if !s.now.Before(s.userData.until) {
 		s.userData = userDataCheck{secrets: map[string]secretCheck{}, until: s.now.Add(rereadAfter)}
 	}
+	var problems []string
 	for _, m := range s.group.Members {
 		s.readUserData(ctx, s.currentUserData(m))
 		check := s.readUserData(ctx, s.specUserData(m))
 		if check.problem != "" {
-			check.err = provisionError{v1alpha1.ReasonUserDataUnusable, m.Name + " cannot start: " + check.problem}
+			problems = append(problems, m.Name+" cannot start: "+check.problem)
 		}
 		failure = errors.Join(failure, check.err)
+	}
+	if len(problems) > 0 {
+		failure = errors.Join(failure, provisionError{v1alpha1.ReasonUserDataUnusable, strings.Join(problems, "; ")})
 	}
 	if len(s.userData.secrets) > 0 {
 		s.requeueIn(s.userData.until.Sub(s.now))

@@ -40,6 +40,16 @@ func TestRolloutWaitsForTheUserDataInTheSpec(t *testing.T) {
 	require.Equal(t, "prod-0", s.evicted)
 }
 
+func TestEveryUnusableSecretIsNamed(t *testing.T) {
+	s := newTestEnv(t)
+	s.createUserData("second", "userdata")
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		spec.UserData = &v1alpha1.UserData{SecretNames: []string{"first", "second", "third"}}
+	})
+	require.Equal(t, "prod-0 cannot start: its user data Secret first does not exist; prod-2 cannot start: its user data Secret third does not exist",
+		s.requireCondition(v1alpha1.Provisioned, "False", "UserDataUnusable"))
+}
+
 // A generator of Secrets gives each version another name, and the old one is pruned.
 func TestMemberWhoseOldUserDataIsGoneIsUpdatedButNotDrained(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
