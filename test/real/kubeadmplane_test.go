@@ -99,8 +99,24 @@ func installKubeadm(t *testing.T) *kubeadmPlane {
 	}
 	p.logIn(t)
 	kubectl(t, "--kubeconfig", p.kubeconfig, "wait", "node/kubeadm-0", "node/kubeadm-1", "node/kubeadm-2", "--for=condition=Ready", "--timeout", timeout.String())
+	p.awaitServers(t)
 	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))
 	return p
+}
+
+// awaitServers waits for each member's etcd and API server. kubeadm returns while the last API server still starts, which
+// takes so much CPU time that the others may not answer for seconds.
+func (p *kubeadmPlane) awaitServers(t *testing.T) {
+	for i, ip := range kubeadmIPs {
+		var out string
+		err := wait.PollUntilContextTimeout(t.Context(), 5*time.Second, timeout, true, func(ctx context.Context) (bool, error) {
+			var err error
+			out, err = shell.Output(ctx, "kubectl", "--kubeconfig", p.kubeconfig, "--server", "https://"+ip+":6443",
+				"wait", "-n", "kube-system", fmt.Sprintf("pod/etcd-%s-%d", p.name, i), "--for=condition=Ready")
+			return err == nil, nil
+		})
+		require.NoError(t, err, out)
+	}
 }
 
 func (p *kubeadmPlane) logIn(t *testing.T) {
