@@ -146,8 +146,30 @@ func TestMistypedSizeCanBeTakenBack(t *testing.T) {
 		e.eventually(claim+" grows", func() bool { return e.claim(claim).Spec.Resources.Requests.Storage().Value() >= 20<<30 })
 	}
 	p.patchSpec("rootDisk: {size: 10Gi}")
+	p.waitProvisioned("Provisioned", "and its expansion to 21708Mi is pending")
+	e.patchClaimStatus("cp-0-root", "capacity: {storage: 21708Mi}")
 	p.waitProvisioned("Provisioned", "cp-0-root is larger than 10Gi")
 	require.Equal(t, identities, p.identities())
+}
+
+// The API server decides which requests may be lowered.
+func TestSizeThatTheStorageRejectsCanBeTakenBack(t *testing.T) {
+	e := newEnv(t)
+	p := e.createPlane("cp", "{replicas: 1}")
+	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
+	requestedGi := func() int64 { return e.claim("cp-0-root").Spec.Resources.Requests.Storage().Value() >> 30 }
+	p.patchSpec("rootDisk: {size: 2000Gi}")
+	e.eventually("the request is raised", func() bool { return requestedGi() == 2120 })
+
+	e.patchClaimStatus("cp-0-root", "allocatedResourceStatuses: {storage: ControllerResizeInfeasible}")
+	p.waitProvisioned("Provisioned", "cannot expand PersistentVolumeClaim cp-0-root")
+	p.patchSpec("rootDisk: {size: 120Gi}")
+	e.eventually("the request is withdrawn", func() bool { return requestedGi() < 130 })
+}
+
+// patchClaimStatus answers for the storage, because the lab has no resizer.
+func (e *env) patchClaimStatus(name, status string) {
+	e.kubectl("patch", "pvc", name, "--subresource=status", "--type=merge", "--patch", "status: {"+status+"}").succeeds()
 }
 
 func TestSourceNeedsTheAuthorsOwnPermissions(t *testing.T) {

@@ -202,23 +202,3 @@ func TestDiskCanGrowAndChangeItsClassAndModes(t *testing.T) {
 	})
 	require.EqualValues(t, 1, e.vm("cp-0").Generation)
 }
-
-// The lab has no resizer, so the test answers for it. The API server decides which requests may be lowered.
-func TestSizeThatTheStorageRejectsCanBeTakenBack(t *testing.T) {
-	e := newEnv(t)
-	p := e.createPlane("cp", "{replicas: 1}")
-	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
-	p.patchSpec("{rootDisk: {size: 2000Gi}}")
-	e.eventually("the request is raised", func() bool { return e.claim("cp-0-root").Spec.Resources.Requests.Storage().String() == "2120Gi" })
-
-	rejection := client.RawPatch(types.MergePatchType, e.json("status: {allocatedResourceStatuses: {storage: ControllerResizeInfeasible}}"))
-	require.NoError(t, e.client.Status().Patch(e.ctx(), e.claim("cp-0-root"), rejection))
-	e.eventually("the rejection is reported", func() bool {
-		return strings.Contains(p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned"), "cannot expand PersistentVolumeClaim cp-0-root")
-	})
-
-	p.patchSpec("{rootDisk: {size: 120Gi}}")
-	e.eventually("the request is withdrawn", func() bool {
-		return e.claim("cp-0-root").Spec.Resources.Requests.Storage().Cmp(resource.MustParse("130Gi")) < 0
-	})
-}
