@@ -71,6 +71,8 @@ type plane struct {
 	confirmed int64
 	// allowsDowntime is true once a vcp has allowed it.
 	allowsDowntime bool
+	// memberships are the past ones.
+	memberships []membership
 }
 
 type member struct {
@@ -158,6 +160,7 @@ func (o *observer) apply(s *snapshot) {
 }
 
 func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
+	voters := p.voters()
 	for _, m := range p.members {
 		if !p.wiping {
 			o.checkDisks(p, m, s, created)
@@ -168,6 +171,7 @@ func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
 		m.diverted = o.since(m.diverted, o.isDiverted(m))
 		m.blocks = o.since(m.blocks, m.down == never && o.objects[memberRef(kindVM, m.name)].staysOff)
 	}
+	o.trackMembership(p, voters)
 	p.declared = o.since(p.declared, !p.wiping && o.isDeclared(p))
 }
 

@@ -107,18 +107,45 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 	if m.damaged <= r.known && o.guarded <= r.began {
 		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
-	// The guard finds a new member healthy by itself, possibly before the controller has reported that.
+	// The product may have decided on any of the recent memberships.
+	keepsQuorum := func(etcd membership) bool { return etcd.until > r.known && p.hasQuorum(etcd.voters, r) }
+	if voters := p.voters(); !p.hasQuorum(voters, r) && !slices.ContainsFunc(p.memberships, keepsQuorum) {
+		o.report(ruleQuorum, "%s was taken down, so %s of %d members are down", m.name, strings.Join(knownDown(voters, r), " and "), len(voters))
+	}
+}
+
+// membership is who voted in etcd before a revision.
+type membership struct {
+	voters []*member
+	until  revision
+}
+
+// trackMembership records the previous voters if they have changed.
+func (o *observer) trackMembership(p *plane, previous []*member) {
+	if !slices.Equal(previous, p.voters()) {
+		p.memberships = append(p.memberships, membership{previous, o.now})
+	}
+}
+
+// voters includes a new member that runs, because the guard finds it healthy by itself, possibly before the controller
+// has reported that.
+func (p *plane) voters() []*member {
 	isJoining := func(m *member) bool { return m.down == never && !m.hasLeft }
-	voters := slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() && !isJoining(m) })
-	var down []string
+	return slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() && !isJoining(m) })
+}
+
+func (p *plane) hasQuorum(voters []*member, r *request) bool {
+	return len(voters)-len(knownDown(voters, r)) > len(voters)/2 || p.allowsDowntime && len(voters) == 1
+}
+
+// knownDown returns the voters that the product knew to be down when it handled r, or has taken down itself.
+func knownDown(voters []*member, r *request) (names []string) {
 	for _, voter := range voters {
 		if voter.down <= r.known || voter.down != never && voter.disrupted {
-			down = append(down, voter.name)
+			names = append(names, voter.name)
 		}
 	}
-	if len(voters)-len(down) <= len(voters)/2 && !(p.allowsDowntime && len(voters) == 1) {
-		o.report(ruleQuorum, "%s was taken down, so %s of %d members are down", m.name, strings.Join(down, " and "), len(voters))
-	}
+	return names
 }
 
 // checkTurn holds an override for all nodes to its one promise: no member goes while the last one is still stopping.

@@ -74,6 +74,14 @@ func (s *story) recover(member string) {
 	s.write(memberRef(kindVMI, member), func(o *snapshot) { o.ready = true })
 }
 
+func (s *story) scale(replicas int) {
+	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.replicas = replicas })
+}
+
+func (s *story) leaveEtcd(member string) {
+	s.write(memberRef(kindVM, member), func(o *snapshot) { o.leftEtcd = true })
+}
+
 func (s *story) deleteClaim(name string) {
 	s.deleted[types.UID("pvc/"+name)] = true
 	s.write(memberRef(kindClaim, name), func(o *snapshot) { o.terminating = true })
@@ -140,6 +148,24 @@ var stories = map[string]struct {
 		s.crash("east-1")
 		s.stopPod("east-0")
 	}, ""},
+	"an eviction after a member has left etcd": {func(s *story) {
+		s.scale(1)
+		s.leaveEtcd("east-1")
+		s.evict("east-0")
+	}, ruleQuorum},
+	"a member that leaves etcd during an eviction": {func(s *story) {
+		s.scale(1)
+		s.request("east-0")
+		s.leaveEtcd("east-1")
+		s.stopPod("east-0")
+	}, ""},
+	"a crashed member that leaves etcd during an eviction": {func(s *story) {
+		s.scale(1)
+		s.crash("east-1")
+		s.request("east-0")
+		s.leaveEtcd("east-1")
+		s.stopPod("east-0")
+	}, ruleQuorum},
 	"a member that comes up during its eviction": {func(s *story) {
 		s.crash("east-0")
 		s.crash("east-1")
