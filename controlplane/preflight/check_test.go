@@ -149,6 +149,8 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"sriov":              {objects{networkKey: cni(`"type": "sriov"`)}, Failed, "binding"},
 			"unknown":            {objects{networkKey: cni(`"type": "foreign"`)}, Warning, "not known"},
 			"ipam":               {objects{networkKey: cni(`"type": "bridge", "ipam": {"type": "dhcp"}`)}, Warning, "addresses"},
+			"localnet":           {objects{networkKey: cni(`"type": "ovn-k8s-cni-overlay", "topology": "localnet", "mtu": 1500`)}, Passed, ""},
+			"MTU of the overlay": {objects{networkKey: cni(`"type": "ovn-k8s-cni-overlay", "topology": "localnet"`)}, Warning, "MTU"},
 			"other namespace":    {attached("shared", ""), Passed, ""},
 			"isolated namespace": {attached("shared", openShift), Failed, "OpenShift"},
 			"global namespace":   {attached("default", openShift), Passed, ""},
@@ -229,6 +231,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"absent":     {spec("cluster: {domain: none.test}"), Failed, "api.none.test"},
 			"no api-int": {spec("cluster: {domain: outer.test}"), Warning, "api-int"},
 			"elsewhere":  {spec("cluster: {ingressVIPs: [192.0.2.9]}"), Failed, "*.apps"},
+			"wildcard":   {spec("cluster: {domain: wild.test, ingressVIPs: [192.0.2.1]}"), Warning, "*.wild.test is in DNS"},
 			"timeout":    {spec("cluster: {domain: silent.test}"), NotChecked, "DNS lookup of api.silent.test failed"},
 		},
 		"live-migration": {

@@ -17,12 +17,14 @@ type Resolver func(ctx context.Context, name string) ([]string, error)
 
 const lookupTimeout = 5 * time.Second
 
-// dnsRecord is a DNS name that the target cluster needs, and its lookup result.
+// dnsRecord is a DNS name that matters to the target cluster, and its lookup result.
 type dnsRecord struct {
 	name  string
 	want  []v1alpha1.IP
 	found []string
 	err   error
+	// mustBeAbsent is true for the wildcard of the whole domain.
+	mustBeAbsent bool
 }
 
 func resolveRecords(ctx context.Context, resolve Resolver, c v1alpha1.Cluster) []dnsRecord {
@@ -31,7 +33,12 @@ func resolveRecords(ctx context.Context, resolve Resolver, c v1alpha1.Cluster) [
 	}
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	records := []dnsRecord{{name: "api." + c.Domain, want: c.APIVIPs}, {name: "api-int." + c.Domain, want: c.APIVIPs}, {name: "*.apps." + c.Domain, want: c.IngressVIPs}}
+	records := []dnsRecord{
+		{name: "api." + c.Domain, want: c.APIVIPs},
+		{name: "api-int." + c.Domain, want: c.APIVIPs},
+		{name: "*.apps." + c.Domain, want: c.IngressVIPs},
+		{name: "*." + c.Domain, mustBeAbsent: true},
+	}
 	var lookups sync.WaitGroup
 	for i := range records {
 		r := &records[i]
@@ -57,6 +64,11 @@ func (r dnsRecord) check() Result {
 	}
 	failure, ok := errors.AsType[*net.DNSError](r.err)
 	switch unknown := ok && failure.IsNotFound; {
+	case r.mustBeAbsent && unknown:
+		return Passed.Because("%s is not in DNS.", r.name)
+	case r.mustBeAbsent && r.err == nil:
+		return Warning.Because("%s is in DNS, so OpenShift's Agent-based Installer and ZTP never start the installation.", r.name).
+			WithFix("keep the wildcard for *.apps only, and use a domain that is not below another wildcard").withDetail(joinTruncated(r.found))
 	case unknown && len(r.want) > 0 && strings.HasPrefix(r.name, "api-int."):
 		return Warning.Because("%s is not in DNS, so the target cluster must resolve it internally, as OpenShift does on platform baremetal.", r.name).WithFix(fix)
 	case unknown:

@@ -107,6 +107,9 @@ func clusterWith(t *testing.T, changes objects) client.WithWatch {
 }
 
 func resolve(_ context.Context, name string) ([]string, error) {
+	if strings.HasSuffix(name, ".wild.test.") {
+		return []string{"192.0.2.1"}, nil
+	}
 	switch name {
 	case "api.prod.test.", "api-int.prod.test.", "api.outer.test.":
 		return []string{"192.0.2.1"}, nil

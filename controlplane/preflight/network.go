@@ -28,6 +28,7 @@ type attachment struct {
 // plugin is a CNI configuration or configuration list.
 type plugin struct {
 	Type, Topology, Subnets string
+	MTU                     int
 	IPAM                    struct{ Type string }
 	Plugins                 []plugin
 }
@@ -119,6 +120,9 @@ func (p plugin) check(nic kubevirtv1.Interface) Result {
 	case p.IPAM.Type != "", p.Subnets != "":
 		return Warning.Because("uses IPAM: member addresses may change on restart, and VIPs may be filtered.").
 			WithFix("remove ipam and subnets from it, and use the segment's DHCP or static addresses")
+	case p.Topology == "localnet" && p.MTU == 0:
+		return Warning.Because("sets no MTU, so members get that of the overlay, usually 1400, and lose larger UDP packets from the VLAN.").
+			WithFix(`add the VLAN's MTU to its spec.config, such as "mtu": 1500`)
 	default:
 		return Passed.Because("provides a shared L2 segment.")
 	}

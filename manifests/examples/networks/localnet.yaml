@@ -23,6 +23,7 @@ spec:
         - {localnet: machines, bridge: ovs-machines, state: present}
 ---
 # No subnets: with them, OVN would assign the addresses and drop packets from any other, such as a VIP.
+# "mtu" is that of the VLAN. Without it, OVN would use the smaller one of its overlay.
 # "name" is the localnet above, and "netAttachDefName" is this object's namespace and name.
 apiVersion: k8s.cni.cncf.io/v1
 kind: NetworkAttachmentDefinition
@@ -37,5 +38,6 @@ spec:
       "type": "ovn-k8s-cni-overlay",
       "topology": "localnet",
       "netAttachDefName": "cp1/machines",
-      "vlanID": 100
+      "vlanID": 100,
+      "mtu": 1500
     }
