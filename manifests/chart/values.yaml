@@ -10,6 +10,10 @@ image:
   # Names of image pull Secrets in the release's namespace.
   pullSecrets: []
 
+# The namespaces of your VMs and control planes, which must exist. Each counts as an entry of namespaces,
+# controller.namespaces and rbac.vmCredentialNamespaces, so the controller is then limited to the listed ones.
+managedNamespaces: []
+
 # Each namespace becomes a chassis of the same name, with the VMs that have the label redfish-enabled=true.
 namespaces: []
 

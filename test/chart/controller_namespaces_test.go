@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"fmt"
 	"maps"
 	"os"
 	"strings"
@@ -55,4 +56,12 @@ func TestChartAgreesWithTheControllerNamespacesComponent(t *testing.T) {
 	moved := kustomizeOverlay(t, limitedOverlay+"namespace: bmc")
 	require.Equal(t, chart[controllerRole], moved[controllerRole])
 	require.Equal(t, "bmc", moved.get(t, "ClusterRoleBinding/kubevirt-redfish-controller .subjects[*].namespace"))
+}
+
+func TestManagedNamespacesStandForTheThreeLists(t *testing.T) {
+	const lists = "{namespaces: %s, controller: {namespaces: %s}, rbac: {vmCredentialNamespaces: %s}}"
+	require.Equal(t, render(t, fmt.Sprintf(lists, "[a, b]", "[a, b]", "[a, b]")), render(t, "managedNamespaces: [a, b]"))
+	require.Equal(t, render(t, fmt.Sprintf(lists, "[a, b]", "[a, c]", "[a]")),
+		render(t, "{managedNamespaces: [a], namespaces: [b, a], controller: {namespaces: [c]}}"))
+	require.Equal(t, render(t, ""), render(t, "managedNamespaces: null"))
 }

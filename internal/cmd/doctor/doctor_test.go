@@ -354,7 +354,7 @@ var needs = map[string][]preflight.Check{
 	"StorageProfile":          {"storage"},
 	"Eviction":                {"guard"},
 	webhookKind:               {"guard"},
-	crdKind:                   {"crds", "server-scope", "unverified-https"},
+	crdKind:                   {"crds", "unverified-https"},
 }
 
 func TestDeniedRequestIsNotCheckedAndOtherFailuresAreErrors(t *testing.T) {

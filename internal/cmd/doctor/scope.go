@@ -73,15 +73,11 @@ func (in *installation) checkServerScope(ctx context.Context) report {
 // serverLimits reports an optional role that is in use together with the VMs' role, and else on its own.
 func (in *installation) serverLimits(ctx context.Context) (limits []limit, err error) {
 	used := patchVMs
-	unusedImporter, err := in.whyImporterIsUnused(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if unusedImporter == "" {
+	if in.config.DataVolume.BuiltInImporter { // even if CDI can do its imports, ForceOff may need to delete a pod
 		used = slices.Concat(used, runImporter)
 	} else {
 		limits = append(limits, limit{
-			probes: runImporter, applies: anywhere, because: "although " + unusedImporter, roles: []string{importerRole},
+			probes: runImporter, applies: anywhere, because: "although the built-in importer is off", roles: []string{importerRole},
 			helm: "set importer.enabled=false", kustomize: "add the component manifests/components/no-importer",
 		})
 	}
@@ -101,20 +97,6 @@ func (in *installation) serverLimits(ctx context.Context) (limits []limit, err e
 	}
 	credentials, err := in.credentialsLimit(ctx)
 	return slices.Concat(in.namespaceLimits(used), limits, []limit{credentials}), err
-}
-
-// whyImporterIsUnused returns "" if the server may need the built-in importer.
-func (in *installation) whyImporterIsUnused(ctx context.Context) (string, error) {
-	if !in.config.DataVolume.BuiltInImporter {
-		return "the built-in importer is off", nil
-	}
-	switch skips, err := in.cdiSkipsVerification(ctx); {
-	case err != nil && !isAbsent(err):
-		return "", err
-	case skips:
-		return "this CDI makes the built-in importer unnecessary", nil
-	}
-	return "", nil
 }
 
 // namespaceLimits confine the permissions on VMs to the served namespaces.
@@ -137,9 +119,9 @@ func (in *installation) namespaceLimits(probes []permission.Permission) []limit 
 	}}
 }
 
-// credentialsLimit allows reading Secrets only in a namespace with a VM that names one.
+// credentialsLimit allows reading Secrets only in a namespace with a chassis, or with a VM that names one.
 func (in *installation) credentialsLimit(ctx context.Context) (limit, error) {
-	var needed []string
+	needed := slices.Clone(in.config.Exposure().Namespaces())
 	for _, namespace := range in.boundNamespaces(in.server) {
 		granted, err := in.granted(ctx, in.server.ServiceAccount(), namespace, getSecrets)
 		if err != nil {
@@ -157,7 +139,7 @@ func (in *installation) credentialsLimit(ctx context.Context) (limit, error) {
 		}
 	}
 	return limit{
-		probes: getSecrets, because: "which it needs only in a namespace whose VMs have their own credentials", roles: []string{credentialsRole},
+		probes: getSecrets, because: "which it needs only in a namespace whose VMs can have their own credentials", roles: []string{credentialsRole},
 		applies: func(namespace string) bool { return !slices.Contains(needed, namespace) },
 		helm:    "shorten rbac.vmCredentialNamespaces", kustomize: "remove manifests/rbac/bmc-credentials.yaml there",
 	}, nil

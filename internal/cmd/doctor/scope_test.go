@@ -48,14 +48,16 @@ var credentialsInSite = objects{
 
 func TestPermissionsInUseAreNotReported(t *testing.T) {
 	for name, changes := range map[string]objects{
-		"narrow":             {},
-		"consoles":           withConsoles,
-		"importer":           oldCDI.and(objects{"RoleBinding site/importer": bindingTo(serverName, importerRole)}),
-		"per-VM credentials": credentialsInSite.and(objects{"VirtualMachine site/a": "metadata: {annotations: {" + markers.Credentials + ": login}}"}),
-		"a control plane's":  planeInOther(),
-		"another account's":  {"RoleBinding other/vms": bindingTo("somebody", vmRole)},
-		"a harmless binding": {"RoleBinding other/x": bindingTo(serverName, "kubevirt-redfish-identity")},
-		"for future members": {configKey: configWith("chassis: null")},
+		"narrow":                 {},
+		"consoles":               withConsoles,
+		"importer":               oldCDI.and(objects{"RoleBinding site/importer": bindingTo(serverName, importerRole)}),
+		"per-VM credentials":     credentialsInSite.and(objects{"VirtualMachine site/a": "metadata: {annotations: {" + markers.Credentials + ": login}}"}),
+		"for fencing":            {"RoleBinding site/importer": bindingTo(serverName, importerRole)},
+		"for future credentials": credentialsInSite,
+		"a control plane's":      planeInOther(),
+		"another account's":      {"RoleBinding other/vms": bindingTo("somebody", vmRole)},
+		"a harmless binding":     {"RoleBinding other/x": bindingTo(serverName, "kubevirt-redfish-identity")},
+		"for future members":     {configKey: configWith("chassis: null")},
 	} {
 		t.Run(name, func(t *testing.T) { require.Empty(t, problems(newCluster(narrow(), changes).runAll(t))) })
 	}
@@ -72,8 +74,8 @@ func planeInOther() objects {
 func TestBaseGetsOneWarningForEachChoiceThatNarrowsIt(t *testing.T) {
 	found := problems(newCluster().runAll(t))
 	require.Equal(t, found, found.With(warning))
-	require.Len(t, found, 3)
-	for i, component := range []string{"server-namespaces", "no-importer", "controller-namespaces"} {
+	require.Len(t, found, 2)
+	for i, component := range []string{"server-namespaces", "controller-namespaces"} {
 		require.Contains(t, found[i].Fix, "manifests/components/"+component)
 		require.DirExists(t, "../../../manifests/components/"+component)
 	}
@@ -92,16 +94,17 @@ var excesses = map[preflight.Check]map[string]fault{
 			"RoleBinding a/all":   "{roleRef: {kind: ClusterRole, name: theirs}, subjects: [{kind: User, name: 'system:serviceaccount:kubevirt-redfish:kubevirt-redfish'}]}",
 		}, warning, `in namespace a,.* remove the ServiceAccount from RoleBinding a/all \(role theirs\)$`},
 		"unsafe name": {objects{"RoleBinding a/x;y": bindSite}, warning, "remove the ServiceAccount from the binding that grants this$"},
-		"importer with new CDI": {objects{"RoleBinding site/importer": bindingTo(serverName, importerRole)}, warning,
-			"create, delete pods.* in namespace site, although this CDI.*importer.enabled=false.*rolebinding importer -n site$"},
 		"importer off": {oldCDI.and(objects{configKey: configWith("datavolume: {builtin_importer: false}"), importerBindingKey: bindingTo(serverName, importerRole)}),
 			warning, "cluster-wide, although the built-in importer is off"},
-		"the members' binding stays": {objects{"ClusterRole /" + membersRole: allows("", "pods", "create"), "RoleBinding site/m": bindingTo(serverName, membersRole)},
+		"the members' binding stays": {objects{
+			configKey:                     configWith("datavolume: {builtin_importer: false}"),
+			"ClusterRole /" + membersRole: allows("", "pods", "create"), "RoleBinding site/m": bindingTo(serverName, membersRole),
+		},
 			warning, "importer.enabled=false; with kustomize, [^;]*$"},
 		"consoles": {objects{"RoleBinding site/console": bindingTo(serverName, consoleRole)}, warning, "consoles are off"},
 		"reviews": {objects{"ClusterRole /" + reviewsRole: allows("authentication.k8s.io", "tokenreviews", "create"), "ClusterRoleBinding /r": bindingTo(serverName, reviewsRole)},
 			warning, "rbac.tokenReviews=false"},
-		"Secrets": {credentialsInSite, warning, "get secrets in namespace site.*rbac.vmCredentialNamespaces"},
+		"Secrets": {credentialsInSite.and(objects{configKey: configWith("chassis: null")}), warning, "get secrets in namespace site.*rbac.vmCredentialNamespaces"},
 		"cluster-admin": {objects{"ClusterRole /cluster-admin": allows("'*'", "'*'", "'*'"), "ClusterRoleBinding /oops": bindingTo(serverName, "cluster-admin")},
 			warning, `may do anything cluster-wide.*ClusterRoleBinding oops \(role cluster-admin\)$`},
 		"legacy role": {objects{"ClusterRole /kubevirt-redfish-legacy": legacyRules(), "ClusterRoleBinding /legacy": bindingTo(serverName, "kubevirt-redfish-legacy")},

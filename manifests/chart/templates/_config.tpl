@@ -18,7 +18,7 @@
 {{- $chassis := (.Values.config).chassis | default list }}
 {{- $taken := list }}
 {{- range $chassis }}{{ $taken = append $taken .name }}{{ end }}
-{{- range .Values.namespaces }}
+{{- range include "kubevirt-redfish.chassisNamespaces" . | fromJsonArray }}
   {{- if not (has . $taken) }}
     {{- $chassis = append $chassis (dict "name" . "namespace" . "vm_selector" (dict "labels" (dict "redfish-enabled" "true"))) }}
   {{- end }}

@@ -68,7 +68,7 @@ tolerations: {{ toJson . }}
 {{- with $tls.min_version }}{{ $flags = append $flags (print "--tls-min-version=" (toString .)) }}{{ end }}
 {{- with $tls.cipher_suites }}{{ $flags = append $flags (print "--tls-cipher-suites=" (join "," .)) }}{{ end }}
 {{- if include "kubevirt-redfish.controllerBindsServer" . }}{{ $flags = append $flags "--server-role=kubevirt-redfish-members" }}{{ end }}
-{{- with .Values.controller.namespaces }}{{ $flags = append $flags (print "--namespaces=" (join "," .)) }}{{ end }}
+{{- with include "kubevirt-redfish.controllerNamespaces" . | fromJsonArray }}{{ $flags = append $flags (print "--namespaces=" (join "," .)) }}{{ end }}
 {{- toJson $flags }}
 {{- end }}
 

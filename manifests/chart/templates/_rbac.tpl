@@ -2,9 +2,9 @@
 
 {{/* A JSON list of the namespaces that the values name as served. */}}
 {{- define "kubevirt-redfish.namedNamespaces" -}}
-{{- $names := .Values.namespaces | default list }}
+{{- $names := include "kubevirt-redfish.chassisNamespaces" . | fromJsonArray }}
 {{- range (.Values.config).chassis }}{{ $names = append $names (toString .namespace) }}{{ end }}
-{{- if .Values.controller.enabled }}{{ $names = concat $names (.Values.controller.namespaces | default list) }}{{ end }}
+{{- if .Values.controller.enabled }}{{ $names = concat $names (include "kubevirt-redfish.controllerNamespaces" . | fromJsonArray) }}{{ end }}
 {{- uniq $names | toJson }}
 {{- end }}
 
@@ -41,7 +41,7 @@ the chart cannot read the chassis in existingConfigSecret
 
 {{/* Whether the controller binds the server in the namespace of each control plane. The chart cannot know those. */}}
 {{- define "kubevirt-redfish.controllerBindsServer" -}}
-{{- $unlimited := and .Values.controller.enabled (not .Values.controller.namespaces) }}
+{{- $unlimited := and .Values.controller.enabled (not (include "kubevirt-redfish.controllerNamespaces" . | fromJsonArray)) }}
 {{- if and $unlimited (eq (toString .Values.rbac.clusterWide) "auto") (not (include "kubevirt-redfish.clusterWideReason" .)) }}true{{ end }}
 {{- end }}
 

@@ -1,5 +1,5 @@
 {{- if .Values.controller.enabled }}
-{{- range uniq (.Values.controller.namespaces | default list) }}
+{{- range include "kubevirt-redfish.controllerNamespaces" . | fromJsonArray }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

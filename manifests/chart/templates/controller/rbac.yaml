@@ -5,7 +5,7 @@ metadata:
   name: kubevirt-redfish-controller
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
 rules:
-  {{- if not .Values.controller.namespaces }}
+  {{- if not (include "kubevirt-redfish.controllerNamespaces" . | fromJsonArray) }}
   {{- include "kubevirt-redfish.controllerNamespaceRules" . | nindent 2 }}
   {{- end }}
   # The guard and drains must see every control plane, even if the controller is limited to some namespaces.

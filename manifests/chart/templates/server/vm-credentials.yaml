@@ -1,4 +1,4 @@
-{{- range .Values.rbac.vmCredentialNamespaces }}
+{{- range include "kubevirt-redfish.vmCredentialNamespaces" . | fromJsonArray }}
 ---
 # Users choose the names of the Secrets with per-VM credentials, so RBAC cannot restrict them.
 apiVersion: rbac.authorization.k8s.io/v1
