@@ -342,7 +342,7 @@ func TestSecondAttemptOfABIOSVMWithAPreferenceIsLogged(t *testing.T) {
 	require.True(t, first.VMI.Hardware.BIOSSerial)
 
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
-	require.NotContains(t, b.conditions(t), "holds for the next start")
+	require.NotContains(t, b.conditions(t), "The installer runs again")
 	b.reset(t, redfish.ResetForceRestart)
 	second := b.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != first.VMI.UID })
 	require.Equal(t, redfish.BootCd, second.VMI.Hardware.BootSequence()[0].Source)

@@ -67,7 +67,7 @@ func (g *Group) remedy(m *Member) string {
 	case m.isPinned && !m.inTransit:
 		return "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
 	case m.Unschedulable:
-		return "uncordon the node that was drained before, repair a lost one, or add a node"
+		return "uncordon the node that was drained before (release it if a HostMaintenance holds it), repair a lost one, or add a node"
 	case m.failsCheck():
 		return g.checkRemedy(m)
 	case m.Phase == v1alpha1.MemberPending && m.inTransit:

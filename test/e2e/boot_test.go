@@ -89,7 +89,7 @@ func TestWithoutRebootPolicyOrLogAReinstallationIsEndedByAPowerCycle(t *testing.
 	b.reset(t, "On")
 	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the VM has run")
 	b.setOverride(t, "Once", "Cd")
-	require.Contains(t, b.conditions(t), "holds for the next start")
+	require.Contains(t, b.conditions(t), "The installer runs again")
 	b.reset(t, "ForceRestart")
 	harness.Eventually(t, func() bool { return strings.HasSuffix(b.bootHistory(t), "new:iso") }, "the guest boots from the CD: "+b.bootHistory(t))
 	b.waitTemplateRestored(t)

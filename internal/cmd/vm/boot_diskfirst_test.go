@@ -14,7 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-const loopWarning = "The boot override holds for the next start"
+const loopWarning = "The installer runs again"
 
 // secondAttempt boots one member of a KubeVirt without rebootPolicy, and selects another image.
 func secondAttempt(t *testing.T, faults ...sim.Rule) *testEnv {

@@ -133,7 +133,7 @@ func TestConditionsReportTheFallback(t *testing.T) {
 	d := newFakeVM(t, strings.Fields("root=disk:1 iso=cd no-gates started"))
 	require.Empty(t, conditions(d))
 	d.configure(modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
-	require.Contains(t, conditions(d), "holds for the next start")
+	require.Contains(t, conditions(d), "The installer runs again")
 	d.boot()
 	require.Contains(t, conditions(d), "boots from Cd again", "before the template is restored")
 	d.syncTemplate()
@@ -143,7 +143,7 @@ func TestConditionsReportTheFallback(t *testing.T) {
 
 	manual := newFakeVM(t, strings.Fields("root=disk:1 iso=cd Manual powers-off"))
 	manual.configure(modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
-	require.Contains(t, conditions(manual), "holds for the next start")
+	require.Contains(t, conditions(manual), "The installer runs again")
 
 	terminating := newFakeVM(t, strings.Fields("root=disk:1 iso=cd"))
 	terminating.configure(modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))

@@ -19,7 +19,7 @@ var bootEntriesLost = risk.New(risk.BootEntriesLost,
 
 // installerRepeats has the causes in its message, because clients replace the resolution with their own.
 func installerRepeats(m *model.Machine, known *model.Capabilities) risk.Risk {
-	const message = "The boot override holds for the next start, including all reboots from inside the guest, because neither rebootPolicy nor the serial console log can be used."
+	const message = "The installer runs again at every reboot from inside the guest, until the VM is restarted from outside, because neither rebootPolicy nor the serial console log can be used."
 	return risk.New(risk.InstallerRepeats, withLogObstacles(message, &m.VM.Template, known),
 		"If the disk is not bootable, annotate the VM with "+markers.BootDiskFirst+"=true.")
 }

@@ -38,11 +38,11 @@ export function secureBootSetting({ system, secureBoot }, machine, signal) {
   const action = `Turn Secure Boot ${isOn ? 'off' : 'on'}`;
   async function onclick() {
     const effect = isOn
-      ? 'Without Secure Boot, the firmware also boots unsigned images.'
+      ? 'Without Secure Boot, the firmware also boots unsigned images. A VM that has stored its EFI variables keeps Secure Boot on, until you delete them.'
       : 'With Secure Boot, the firmware boots only signed images and operating systems.';
     const confirmed = await confirm(
       { title: `${action} for ${stableId(system)}?`, action, signal },
-      el('p', {}, `${effect} The setting applies from the next start. The VM is not restarted now.`),
+      el('p', {}, `${effect} The firmware reads the setting at the next start. The VM is not restarted now.`),
     );
     if (confirmed) await machine.perform(action, 'PATCH', `${machine.uri}/SecureBoot`, { SecureBootEnable: !isOn });
   }
