@@ -109,9 +109,7 @@ func TestTimeoutEndsARequest(t *testing.T) {
 
 func TestInvalidFlagsFailBeforeConnecting(t *testing.T) {
 	for line, want := range map[string]string{
-		"power off p":                     "requires --member, or --all",
-		"power restart p --force":         "requires --member, or --all",
-		"power off p --member=":           "requires --member, or --all",
+		"power off p --member=":           "--member is empty",
 		"power off p --all --member p-0":  "mutually exclusive",
 		"power on p --force":              "--force applies only to off and restart",
 		"power on p -o json":              "--output applies only to status",

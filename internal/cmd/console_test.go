@@ -194,7 +194,6 @@ func TestConsoleExplainsFailures(t *testing.T) {
 		"cp1.none --url URL -u ADMIN --insecure":           {cmdutil.ExitFailure, "BMC returned 404 Not Found: "},
 		"cp1.node-0 --url OFF -u ADMIN --insecure":         {cmdutil.ExitFailure, "consoles are turned off"},
 		"":                                      {cmdutil.ExitUsage, "console requires one system"},
-		"cp1.node-0 -u ADMIN":                   {cmdutil.ExitUsage, "NAMESPACE.NAME together with --bmc-url"},
 		"SYSTEM":                                {cmdutil.ExitUsage, "console requires --username or --token-file"},
 		"SYSTEM -u ADMIN:secret":                {cmdutil.ExitUsage, "--username must not contain a colon"},
 		"SYSTEM -u ADMIN --password secret":     {cmdutil.ExitUsage, "unknown flag: --password"},

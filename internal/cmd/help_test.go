@@ -11,7 +11,7 @@ import (
 
 func TestEveryCommandHasAGroupAndExamplesWithItsFlags(t *testing.T) {
 	for _, c := range newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands() {
-		if c.Hidden || c.Name() == "version" {
+		if c.Hidden && c.GroupID == "" || c.Name() == "version" {
 			continue
 		}
 		require.NotEmpty(t, c.GroupID, c.Name())
@@ -25,6 +25,24 @@ func TestEveryCommandHasAGroupAndExamplesWithItsFlags(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestHelpPutsConnectionFlagsApartAndHidesWhatOnlyPodsRun(t *testing.T) {
+	help := func(line string) string {
+		var out strings.Builder
+		require.Zero(t, Run(t.Context(), strings.Fields(line+" --help"), Streams{Out: &out, Err: &out}, cmdutil.Factory{Env: noEnv}))
+		return out.String()
+	}
+	own, connection, _ := strings.Cut(help("boot"), "\nConnection flags:\n")
+	for _, flag := range []string{" --kubeconfig FILE", " --bmc-url URL", " --ca-file FILE"} {
+		require.NotContains(t, own, flag)
+		require.Contains(t, connection, flag)
+	}
+	require.Contains(t, own, "--iso URL|FILE")
+	own, _, _ = strings.Cut(help("snippets"), "\nConnection flags:\n")
+	require.Contains(t, own, "--ca-file FILE", "it goes into the output")
+	require.NotRegexp(t, `\n  (fsync-probe|controller) |--listen`, help(""))
+	require.Contains(t, help("serve"), "--listen")
 }
 
 func TestYAMLOutputKeepsTextAsText(t *testing.T) {

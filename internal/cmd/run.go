@@ -56,6 +56,9 @@ func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) e
 	if fips140.Enforced() { // Go would panic at the first use of SHA-1
 		return errors.New("GODEBUG=fips140=only is not supported, because UUIDs and WebSocket handshakes need SHA-1; use fips140=on")
 	}
+	if len(args) == 0 && isFirstContact(s, f) {
+		args = []string{"--help"}
+	}
 	root := newRoot(s, f)
 	root.SetArgs(append([]string{}, args...)) // nil would mean os.Args
 	root.SetOut(versionWriter{out: s.Out, build: root.Version})
@@ -76,11 +79,21 @@ func execute(ctx context.Context, args []string, s Streams, f cmdutil.Factory) e
 	return err
 }
 
+// isFirstContact reports whether a person has started the program, and there is no configuration to serve.
+func isFirstContact(s Streams, f cmdutil.Factory) bool {
+	_, isTerminal := cmdutil.TerminalOf(s.Out)
+	if !isTerminal {
+		return false
+	}
+	_, err := config.FindFile("", f.Env)
+	return err != nil
+}
+
 func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root := serve.NewCommand(f)
 	root.Use = cmdutil.Program
 	root.Short = "Redfish for KubeVirt virtual machines"
-	root.Long = "Serves KubeVirt VMs as Redfish systems, and manages control planes that run in them.\nWithout a command, it runs serve, with the flags below."
+	root.Long = "Serves KubeVirt VMs as Redfish systems, and manages control planes that run in them.\nWithout a command, it runs serve, and takes its flags."
 	root.Example = cmdutil.Example("serve --simulate", "doctor", "status --watch")
 	root.Version = CurrentBuild().String()
 	root.Args = rejectUnknownCommand(root.Args)
@@ -95,7 +108,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 		list.NewCommand(f), vm.NewPowerCommand(f), vm.NewBootCommand(f), vm.NewEjectCommand(f),
 		console.NewCommand(f), webui.NewCommand(f))
 	addGroup(root, "Install a cluster",
-		preflight.NewCommand(f), preflight.NewFsyncProbeCommand(), lint.NewCommand(f), snippets.NewCommand(f), connect.NewCommand(f))
+		preflight.NewCommand(f), hidden(preflight.NewFsyncProbeCommand()), lint.NewCommand(f), snippets.NewCommand(f), connect.NewCommand(f))
 	addGroup(root, "Manage control planes",
 		maintain.NewStatusCommand(f), maintain.NewRestartCommand(f), replace.NewCommand(f), adopt.NewCommand(f))
 	addGroup(root, "Maintain nodes",
@@ -103,10 +116,17 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 		maintain.NewOverrideCommand(f))
 	addGroup(root, "Set up and check the service",
 		configcheck.NewCommand(), generatepassword.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f))
-	addGroup(root, "Run the service", serve.NewCommand(f), controller.NewCommand(f), serve.NewSimulateCommand(f))
+	addGroup(root, "Run the service", serve.NewCommand(f), hidden(controller.NewCommand(f)), serve.NewSimulateCommand(f))
 	root.AddCommand(serve.NewImportCommand(f), newVersion())
 	f.AddCompletions(root)
+	cmdutil.SetUsage(root)
 	return root
+}
+
+// hidden keeps a command that only pods run out of the help. The command reference still has it.
+func hidden(command *cobra.Command) *cobra.Command {
+	command.Hidden = true
+	return command
 }
 
 // addGroup lists the commands under a heading of the root's help.

@@ -275,7 +275,7 @@ func TestVersionAndHelp(t *testing.T) {
 	o := run(t, "", nil, "--help")
 	require.Equal(t, cmdutil.ExitOK, o.code)
 	require.NotContains(t, o.out, "importer pods", "import is hidden")
-	for _, word := range []string{"serve", "simulate", "config", "hash-password", "lint", "version", "--simulate", "--admin-password-file", "completion", "Maintain nodes:"} {
+	for _, word := range []string{"serve", "simulate", "config", "hash-password", "lint", "version", "--simulate", "completion", "Maintain nodes:"} {
 		require.Contains(t, o.out, word)
 	}
 }

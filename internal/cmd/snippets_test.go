@@ -45,5 +45,5 @@ func TestSnippetsPrintTheCertificatesOfACAFileButNeverItsKey(t *testing.T) {
 	require.Equal(t, string(certificate), printed.BMCVerifyCA)
 	require.NotContains(t, stdout.String(), "PRIVATE")
 	require.Contains(t, stdout.String(), `password: "correct horse"`)
-	require.Regexp(t, `^.*warning: the BMC address bmc.bmc.svc .*\n.*warning: verification will fail.*\n$`, stderr.String())
+	require.Regexp(t, `^.*warning: failed to check the BMCs.*\n.*warning: the BMC address bmc.bmc.svc .*\n.*warning: verification will fail.*\n$`, stderr.String())
 }

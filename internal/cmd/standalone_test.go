@@ -89,8 +89,6 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 		"list -l a=b":                          "--selector needs access to Kubernetes",
 		"power off -l a=b -n cp1":              "--selector needs access to Kubernetes",
 		"boot vm/node-1 -n cp1 --iso a.iso":    "uploading a file needs access to Kubernetes",
-		"power on vm/cp1.node-1":               "write vm/node-1 -n cp1",
-		"power on node-1 -n cp1":               "write vm/node-1",
 		"power on vm/node-1 vm/typo -n cp1":    "VM typo in namespace cp1: not found",
 		"power on prod -n other":               "control plane prod in namespace other: not found",
 		"power on prod -n cp1 --member node-1": "unknown member",
@@ -100,6 +98,11 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 	} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), want)
 	}
+	for _, name := range []string{"cp1.node-1", "cp1/node-1", "node-1 -n cp1"} {
+		require.Regexp(t, "\nvm/node-1\n$", requireLine(t, f, "power status -o name "+name, cmdutil.ExitOK))
+	}
+	require.Equal(t, "vm/node-0 vm/node-1 vm/node-2 :4", complete(t, f, "power on -n cp1 vm/n"))
+	require.Contains(t, requireLine(t, f, "power off prod -n cp1", cmdutil.ExitUsage), "requires --member, or --all")
 	require.Contains(t, requireLine(t, f, "list -n typo", cmdutil.ExitOK), "no VM in namespace typo")
 	for _, line := range []string{"power on vm/node-1", "power on prod", "console vm/node-1"} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitUsage), "--namespace is required")

@@ -36,7 +36,7 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 			require.Contains(t, snippet, want)
 		}
 	}
-	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0: failed: The disks may contain data")
+	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0, cp-1, cp-2: failed: The disks may contain data")
 
 	flags := []string{"cp", "-n", e.namespace, "--insecure"}
 	require.Equal(t, 3, strings.Count(e.run(0, append([]string{"eject"}, flags...)...), ": ejected"))

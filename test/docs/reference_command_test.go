@@ -47,9 +47,10 @@ func newCommandTree() *cobra.Command {
 	return cmd.Tree(cmd.Streams{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}, cmdutil.Factory{Env: env})
 }
 
-// leafCommands returns the commands at or below c that are visible and have no subcommands.
+// leafCommands returns the commands at or below c that have no subcommands, and are visible or in a group.
 func leafCommands(c *cobra.Command) (leaves []*cobra.Command) {
-	if !c.Hidden && !c.HasSubCommands() {
+	isDocumented := !c.Hidden || c.GroupID != ""
+	if isDocumented && !c.HasSubCommands() {
 		return []*cobra.Command{c}
 	}
 	for _, child := range c.Commands() {

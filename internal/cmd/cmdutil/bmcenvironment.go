@@ -2,6 +2,7 @@ package cmdutil
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 )
 
 // These variables name a server in place of a kubeconfig. The others count only together with URLVariable, so that the
@@ -73,4 +75,34 @@ func (f *BMCFlags) ReadEnvironment(factory Factory, cmd *cobra.Command) (err err
 		return errors.New("$" + CAFileVariable + " and $" + InsecureVariable + " are mutually exclusive")
 	}
 	return nil
+}
+
+// CompleteVMs completes vm/NAME from the server that the environment names, or else from Kubernetes together with others.
+// It never asks for a password.
+func (f *BMCFlags) CompleteVMs(factory Factory, others ...Source) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
+		if factory.urlFromEnvironment(cmd) == "" {
+			return factory.Complete(append(others, VMs.WithPrefix("vm/"))...)(cmd, args, word)
+		}
+		return matching(prefixed("vm/", f.vmsOfServer(factory, cmd)), word, args), cobra.ShellCompDirectiveNoFileComp
+	}
+}
+
+// vmsOfServer drops errors, because a shell has no place to show them.
+func (f *BMCFlags) vmsOfServer(factory Factory, cmd *cobra.Command) (names []string) {
+	if f.ValidateWithEnvironment(factory, cmd) != nil || f.Login.mustPrompt() {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(cmd.Context(), completionTimeout)
+	defer cancel()
+	finder, err := f.NewFinder(ctx, cmd, &Connection{})
+	if err != nil {
+		return nil
+	}
+	finder.Quiet = true
+	targets, _ := finder.Select(ctx, bmcaccess.Selection{}, namespaceOf(cmd))
+	for _, t := range targets {
+		names = append(names, t.VM.Name)
+	}
+	return names
 }

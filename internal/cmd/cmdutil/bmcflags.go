@@ -19,7 +19,7 @@ type BMCFlags struct {
 	URL       string
 	Login     LoginFlags
 	tls       TLSFlags
-	namespace namespaceFlag
+	namespace string
 	// isFromEnvironment is true if URL is that of [URLVariable].
 	isFromEnvironment bool
 
@@ -34,7 +34,7 @@ type BMCFlags struct {
 func (f *BMCFlags) AddTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVar(&f.URL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status or the installation)")
-	flags.Var(&f.namespace, "server-namespace", "`NAMESPACE` in which the server is installed (default: from its ClusterRoleBinding)")
+	AddServerNamespaceFlag(cmd, &f.namespace)
 	f.tls.AddTo(cmd)
 	flags.Lookup("ca-file").Usage = "PEM `FILE` of CAs for the BMC's certificate (default: system CAs and the installation's certificate)"
 	f.Login.addTo(cmd)
@@ -68,7 +68,7 @@ func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connect
 		return nil, err
 	}
 	f.finder = bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
-		Service: f.service, Namespace: string(f.namespace), Transport: f.Transport, Login: login, Quiet: c.isNamed,
+		Service: f.service, Namespace: f.namespace, Transport: f.Transport, Login: login, Quiet: c.isNamed,
 		Report: func(line string) { cmd.PrintErrf("%s: %s\n", Program, text.Printable(line)) },
 	})
 	return f.finder, nil

@@ -38,6 +38,8 @@ func (f *LoginFlags) addTo(cmd *cobra.Command) {
 // IsSet reports whether one of the flags was given.
 func (f *LoginFlags) IsSet() bool { return *f != LoginFlags{} }
 
+func (f *LoginFlags) mustPrompt() bool { return f.token == "" && f.login.Password == "" }
+
 // Complete asks for the password if it is still unknown. Without flags it returns the zero value.
 func (f *LoginFlags) Complete(ctx context.Context, cmd *cobra.Command) (_ bmcaccess.Login, err error) {
 	if !f.IsSet() {
@@ -46,7 +48,7 @@ func (f *LoginFlags) Complete(ctx context.Context, cmd *cobra.Command) (_ bmcacc
 	if f.token != "" {
 		return bmcaccess.Login{Authorization: "Bearer " + f.token, Description: "the token in " + f.tokenFile}, nil
 	}
-	if f.login.Password == "" {
+	if f.mustPrompt() {
 		fd, _ := TerminalOf(cmd.InOrStdin()) // load has checked that it is one
 		if f.login.Password, err = PromptPassword(ctx, fd, cmd.ErrOrStderr(), "Password: "); err != nil {
 			return bmcaccess.Login{}, fmt.Errorf("failed to read password: %w", err)

@@ -31,6 +31,8 @@ type Factory struct {
 	Env config.LookupEnv
 	// Connect replaces the kubeconfig in tests. It is nil in production.
 	Connect func(context.Context, kubeconfig.Flags) (*Connection, error)
+	// Ask replaces the terminal in tests. It is nil in production.
+	Ask Asker
 }
 
 // Connection is the cluster that a command works on. Namespace is --namespace if that is set.

@@ -33,6 +33,11 @@ func AddNamespaceFlag(cmd *cobra.Command, usage string) *string {
 	return namespace
 }
 
+// AddServerNamespaceFlag adds --server-namespace.
+func AddServerNamespaceFlag(cmd *cobra.Command, namespace *string) {
+	cmd.Flags().Var((*namespaceFlag)(namespace), "server-namespace", "`NAMESPACE` in which the server is installed (default: from its ClusterRoleBinding)")
+}
+
 // ControlPlaneNamespaceUsage is the help of -n for a command that works on one control plane.
 const ControlPlaneNamespaceUsage = "`NAMESPACE` of the control plane (default: from the kubeconfig context)"
 

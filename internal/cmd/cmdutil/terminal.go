@@ -1,13 +1,16 @@
 package cmdutil
 
 import (
+	"bufio"
 	"context"
 	"errors"
 	"io"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 
+	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
 
@@ -18,6 +21,39 @@ func TerminalOf(stream any) (fd int, ok bool) {
 		return 0, false
 	}
 	return int(file.Fd()), term.IsTerminal(int(file.Fd()))
+}
+
+// Asker prints a question, and returns the line that the user has typed, without surrounding space.
+type Asker func(ctx context.Context, question string) (answer string, err error)
+
+// AskerOf returns nil unless a user can see the question and answer it.
+func (f Factory) AskerOf(cmd *cobra.Command) Asker {
+	if f.Ask != nil {
+		return f.Ask
+	}
+	_, canType := TerminalOf(cmd.InOrStdin())
+	_, canSee := TerminalOf(cmd.ErrOrStderr())
+	if !canType || !canSee {
+		return nil
+	}
+	return func(ctx context.Context, question string) (string, error) { return Ask(ctx, cmd, question) }
+}
+
+// Ask is an [Asker] on any standard input. It reads in the background, because Ctrl-C cancels ctx but does not end a read.
+func Ask(ctx context.Context, cmd *cobra.Command, question string) (string, error) {
+	cmd.PrintErr(question)
+	answer := make(chan string, 1)
+	go func() {
+		lines := bufio.NewScanner(cmd.InOrStdin())
+		lines.Scan()
+		answer <- strings.TrimSpace(lines.Text())
+	}()
+	select {
+	case <-ctx.Done():
+		return "", context.Cause(ctx)
+	case text := <-answer:
+		return text, nil
+	}
 }
 
 // PromptPassword reads a line without echo. Unlike term.ReadPassword, it returns on Ctrl-C, which ends ctx.

@@ -23,7 +23,7 @@ type consoleFlags struct {
 	factory cmdutil.Factory
 	bmc     cmdutil.BMCFlags
 	// Either vms or address is set.
-	vms     bmcaccess.Selection
+	vms     cmdutil.VMArguments
 	address bmc.Address
 	timeout time.Duration
 }
@@ -35,18 +35,19 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "console vm/NAME|SYSTEM",
 		Short: "Attach to a system's serial console",
 		Long: "Attaches the terminal to a serial console through the Redfish service. Ctrl-] detaches.\n" +
-			"A --selector must match one VM. SYSTEM is a BMC address, or a system ID together with --bmc-url.\n" +
+			"A --selector must match one VM. SYSTEM is a BMC address or a system ID.\n" +
 			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.\n\n" + cmdutil.BMCHelp,
 		Example: cmdutil.Example("console vm/vm-1 -n cp1",
-			"console cp1.vm-1 --url https://bmc.example.com --username admin --ca-file bmc.crt",
+			"console cp1.vm-1 --bmc-url https://bmc.example.com --username admin --ca-file bmc.crt",
 			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.vm-1 --token-file token"),
 		Args:              f.validate,
-		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
+		ValidArgsFunction: cmdutil.OnlyFirst(f.bmc.CompleteVMs(factory)),
 	}
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
 	cmdutil.AddSelectorFlag(cmd)
 	f.bmc.AddTo(cmd)
 	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
+	cmd.Flags().Lookup("url").Hidden = true // the released name of --bmc-url
 	cmd.Flags().DurationVar(&f.timeout, "timeout", 0, "give up finding the VM and the server after this `TIME` (default: no limit)")
 	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return f.attachToVM(ctx, cmd, c)
@@ -60,14 +61,26 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	return cmd
 }
 
-func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
-	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil {
+// selectVMs leaves f.vms unset if the argument goes to the server as it is.
+func (f *consoleFlags) selectVMs(cmd *cobra.Command, args []string) (err error) {
+	isOnlyArgument := len(args) == 1 && !cmd.Flags().Changed("selector")
+	if isAddress := isOnlyArgument && strings.Contains(args[0], "://"); isAddress {
+		return nil
+	}
+	if err := f.bmc.ReadEnvironment(f.factory, cmd); err != nil {
 		return err
 	}
-	if namesServer := len(args) == 1 && strings.Contains(args[0], "://"); !namesServer {
-		if err := f.bmc.ReadEnvironment(f.factory, cmd); err != nil {
-			return err
-		}
+	// With a server's URL, a bare argument is the system's ID, which that server may define in its own way.
+	if isBare := isOnlyArgument && !strings.Contains(args[0], "/"); isBare && f.bmc.URL != "" && !cmd.Flags().Changed("namespace") {
+		return nil
+	}
+	f.vms, err = cmdutil.ParseVMs(cmd, args)
+	return err
+}
+
+func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
+	if err := f.selectVMs(cmd, args); err != nil {
+		return err
 	}
 	switch {
 	case len(args) != 1 && f.vms.Labels == nil:
@@ -81,7 +94,7 @@ func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 		return err
 	}
 	if cmd.Flags().Changed("namespace") { // ignoring it could attach to a VM of that name in another namespace
-		return errors.New("--namespace applies only to vm/NAME and --selector; for a VM, write vm/ before its name")
+		return errors.New("a BMC address and --namespace are mutually exclusive")
 	}
 	if err := f.bmc.Validate(f.factory, cmd); err != nil {
 		return err
@@ -92,20 +105,20 @@ func (f *consoleFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	return nil
 }
 
-// parseSystem takes either a BMC address, or a system's ID and the value of --url.
+// parseSystem takes either a BMC address, or a system's ID and the value of --bmc-url.
 func parseSystem(system, service string) (bmc.Address, error) {
 	isAddress := strings.Contains(system, "://")
 	switch {
 	case isAddress && service != "":
-		return bmc.Address{}, errors.New("a BMC address and --url are mutually exclusive")
+		return bmc.Address{}, errors.New("a BMC address and --bmc-url are mutually exclusive")
 	case isAddress:
 		return bmc.ParseAddress(system)
-	case service == "" || !bmc.IsSystemID(system):
-		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME together with --bmc-url; for a VM, write vm/NAME")
+	case !bmc.IsSystemID(system):
+		return bmc.Address{}, errors.New("SYSTEM must be a BMC address such as https://HOST/redfish/v1/Systems/ID, or an ID such as NAMESPACE.NAME")
 	}
 	parsed, err := bmc.ParseService(service)
 	if err != nil {
-		return bmc.Address{}, fmt.Errorf("--url %w", err)
+		return bmc.Address{}, fmt.Errorf("--bmc-url %w", err)
 	}
 	return bmc.Address{Service: parsed, SystemID: system}, nil
 }
@@ -140,7 +153,7 @@ func (f *consoleFlags) findVM(ctx context.Context, cmd *cobra.Command, c *cmduti
 	if err != nil {
 		return nil, err
 	}
-	targets, err := finder.Require(ctx, f.vms, c.Namespace)
+	targets, err := f.vms.Select(ctx, cmd, c, finder)
 	if err != nil {
 		return nil, err
 	}

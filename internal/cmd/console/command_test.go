@@ -23,12 +23,11 @@ func TestSystemIsAnAddressOrAnID(t *testing.T) {
 		require.Equal(t, want, address.Service.URL(address.Path()).String())
 	}
 	for args, want := range map[[2]string]string{
-		{"cp1.node-0"}:                         "SYSTEM must be",
 		{"", "https://bmc"}:                    "SYSTEM must be",
 		{"..", "https://bmc"}:                  "SYSTEM must be",
 		{"cp1/node-0", "https://bmc"}:          "SYSTEM must be",
-		{"cp1.node-0", "bmc:8443"}:             "--url must have the form",
-		{"cp1.node-0", "https://bmc/ui/"}:      "--url must have the form",
+		{"cp1.node-0", "bmc:8443"}:             "--bmc-url must have the form",
+		{"cp1.node-0", "https://bmc/ui/"}:      "--bmc-url must have the form",
 		{"https://" + system, "https://bmc"}:   "mutually exclusive",
 		{"https://bmc/redfish/v1/Systems/"}:    "the path of the BMC address",
 		{"https://" + system + "/Bios"}:        "the path of the BMC address",

@@ -10,13 +10,12 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type listFlags struct {
 	bmc    cmdutil.BMCFlags
-	vms    bmcaccess.Selection
+	vms    cmdutil.VMArguments
 	output cmdutil.Format
 	scope  func(*cmdutil.Connection) string
 }
@@ -27,7 +26,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "list",
 		Short:   "List the exposed VMs with power, media and BMC address",
-		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Read-only.\n\n" + cmdutil.BMCHelp,
+		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Below the table, it says what is wrong with any. Read-only.\n\n" + cmdutil.BMCHelp,
 		Example: cmdutil.Example("list", "list -n cp1 -l role=worker -o wide"),
 		Args: func(cmd *cobra.Command, args []string) (err error) {
 			if err := cmdutil.NoArguments(cmd, args); err != nil {
@@ -54,7 +53,7 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 		return err
 	}
 	namespace := f.scope(c)
-	targets, err := finder.Select(ctx, f.vms, namespace)
+	targets, err := finder.Select(ctx, f.vms.Selection, namespace)
 	if apierrors.IsForbidden(err) && namespace == "" {
 		return fmt.Errorf("%w (see --namespace)", err)
 	}
@@ -75,5 +74,8 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 		cmd.PrintErrf("%s: %s\n", cmdutil.Program, text.Printable(note))
 	}
 	err = f.output.Write(cmd.OutOrStdout(), r, func(w io.Writer) error { return r.writeText(w, f.output, namespace == "") })
+	if f.output == cmdutil.Text || f.output == cmdutil.Wide {
+		r.writeProblems(cmd.ErrOrStderr(), namespace == "") // scripts that read the table get only the table
+	}
 	return cmp.Or(err, failure)
 }

@@ -79,14 +79,14 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		r.access = q.access
 		r.client = q.access.NewClient()
 	}
-	type condition struct{ Message string }
 	var system struct {
 		PowerState string
 		Status     struct {
 			Health     string
 			Conditions []condition
 		}
-		Oem struct {
+		Boot struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
+		Oem  struct {
 			KubeVirt struct{ Node, ControlPlane string }
 		}
 	}
@@ -94,7 +94,11 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		return err
 	}
 	q.PowerState = cmp.Or(system.PowerState, "Unknown")
-	q.BootPending = slices.Contains(system.Status.Conditions, condition{bmc.BootPending})
+	q.BootPending = slices.ContainsFunc(system.Status.Conditions, func(c condition) bool { return c.Message == bmc.BootPending })
+	q.Conditions = system.Status.Conditions
+	if boot := system.Boot; boot.BootSourceOverrideEnabled == "Once" || boot.BootSourceOverrideEnabled == "Continuous" {
+		q.BootOverride = &bootOverride{Target: boot.BootSourceOverrideTarget, Enabled: boot.BootSourceOverrideEnabled}
+	}
 	q.Health = system.Status.Health
 	q.Node = system.Oem.KubeVirt.Node
 	q.ControlPlane = system.Oem.KubeVirt.ControlPlane

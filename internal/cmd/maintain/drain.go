@@ -41,6 +41,7 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "required with the alias drain")
+	cmd.Flags().Lookup("check").Hidden = true
 	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide)
 	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {
 		c.wide = format == cmdutil.Wide

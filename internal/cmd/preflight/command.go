@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 )
 
 // preflightFlags holds the preflight flags and the files they name.
@@ -27,6 +28,7 @@ type preflightFlags struct {
 	Strict bool
 
 	file, caFile      string
+	serverNamespace   string
 	maxSize           resource.QuantityValue
 	clientCertificate cmdutil.ClientCertificateFlags
 }
@@ -49,7 +51,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
-	flags.StringVar(&o.caFile, "ca-file", "", "PEM `FILE` of additional CAs for the BMC and the image server")
+	flags.StringVar(&o.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC and the image server, besides the system's and the installation's certificate")
+	cmdutil.AddServerNamespaceFlag(cmd, &o.serverNamespace)
 	o.clientCertificate.AddTo(cmd)
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
 	flags.Var(&o.maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
@@ -95,6 +98,10 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 	plane, err := Admit(ctx, c.Client, o.Manifest)
 	if err != nil {
 		return err
+	}
+	// If the certificate is needed but cannot be found, the check bmc says so.
+	if certificate, err := bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{Namespace: o.serverNamespace}).Certificate(ctx); err == nil {
+		o.BMC.TLS.RootCAs.AddCert(certificate)
 	}
 	prober := Prober{Options: o.Options, Client: c.Client, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
 	report, err := prober.Run(ctx, plane)

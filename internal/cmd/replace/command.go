@@ -1,10 +1,8 @@
 package replace
 
 import (
-	"bufio"
 	"context"
 	"errors"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -87,22 +85,10 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return Run(ctx, c.Client, o)
 }
 
-// askForName reads in the background, because Ctrl-C cancels ctx but does not end a read.
 func askForName(ctx context.Context, cmd *cobra.Command, name string) error {
-	cmd.PrintErrf("Type %s to continue: ", name)
-	answer := make(chan string, 1)
-	go func() {
-		lines := bufio.NewScanner(cmd.InOrStdin())
-		lines.Scan()
-		answer <- strings.TrimSpace(lines.Text())
-	}()
-	select {
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	case text := <-answer:
-		if text != name {
-			return errors.New("not confirmed; type the member's name, or use --yes")
-		}
-		return nil
+	answer, err := cmdutil.Ask(ctx, cmd, "Type "+name+" to continue: ")
+	if err == nil && answer != name {
+		return errors.New("not confirmed; type the member's name, or use --yes")
 	}
+	return err
 }

@@ -2,23 +2,34 @@ package snippets
 
 import "github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 
+const (
+	agentConfigPath = "agent-config.yaml"
+	nodesConfigPath = "nodes-config.yaml"
+	bmcCAPath       = "openshift/bmc-verify-ca.yaml"
+)
+
+// machineAPINamespace holds the BareMetalHosts of a cluster from openshift-install.
+const machineAPINamespace = "openshift-machine-api"
+
 func (s *snippet) abiDocuments() []document {
 	if !s.NewCluster() {
 		return []document{{
-			header: []string{"nodes-config.yaml, for: oc adm node-image create"},
+			file:   nodesConfigPath,
+			header: []string{nodesConfigPath + ", for: oc adm node-image create"},
 			body:   nodesConfig{CPUArchitecture: quoted(s.WorkerArchitecture()), Hosts: s.agentHosts()},
 		}}
 	}
 	documents := []document{
-		{header: []string{installConfigHeader}, body: s.installConfig()},
-		{header: []string{"agent-config.yaml"}, body: s.agentConfig()},
+		{file: installConfigPath, header: []string{installConfigPath}, body: s.installConfig()},
+		{file: agentConfigPath, header: []string{agentConfigPath}, body: s.agentConfig()},
 	}
 	documents = append(documents, s.etcdDocuments()...)
 	if len(s.CAs) > 0 && s.HasBMC() {
 		// The Agent-based Installer drops bmcVerifyCA. This is the object that ipi makes of that field.
 		documents = append(documents, document{
-			header: []string{"openshift/bmc-verify-ca.yaml, in the installation directory; for OpenShift 4.21 or later"},
-			body:   newConfigMap(metadata{Name: "bmc-verify-ca", Namespace: "openshift-machine-api"}, "verify_ca.crt", s.caBundle()),
+			file:   bmcCAPath,
+			header: []string{bmcCAPath + ", in the installation directory; for OpenShift 4.21 or later"},
+			body:   newConfigMap(metadata{Name: "bmc-verify-ca", Namespace: machineAPINamespace}, "verify_ca.crt", s.caBundle()),
 		})
 	}
 	return documents
@@ -34,7 +45,8 @@ type agentConfig struct {
 	Kind           string   `yaml:"kind"`
 	Metadata       metadata `yaml:"metadata"`
 	RendezvousIP   quoted   `yaml:"rendezvousIP,omitempty"`
-	RendezvousNote comment
+	RendezvousNote missing
+	TimeNote       comment
 	Hosts          []agentHost `yaml:"hosts,omitempty"`
 	HostsNote      comment
 }
@@ -45,10 +57,11 @@ func (s *snippet) agentConfig() agentConfig {
 	switch {
 	case first.Static != nil:
 		config.RendezvousIP = quoted(first.Static.Addresses[0].IP.String())
+		config.TimeNote = timeNote
 	case len(first.Addresses) > 0:
 		config.RendezvousIP = quoted(first.Addresses[0])
 	default:
-		config.RendezvousNote = comment("Add rendezvousIP: the address that " + text.Printable(first.Name) + " will have.")
+		config.RendezvousNote = missing("Add rendezvousIP: the address that " + text.Printable(first.Name) + " will have.")
 	}
 	if s.HasBMC() {
 		config.HostsNote = "hosts is omitted: it would override the hosts in install-config.yaml."

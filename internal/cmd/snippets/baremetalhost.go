@@ -2,17 +2,19 @@ package snippets
 
 import "fmt"
 
+const bareMetalHostsPath = "baremetalhosts.yaml"
+
 // bareMetalHostDocuments begins with a document that has only the header, so that each object follows a separator.
 func (s *snippet) bareMetalHostDocuments(header []string) []document {
-	documents := []document{{header: append(header, s.caHeader()...)}}
+	documents := []document{{file: bareMetalHostsPath, header: append(header, s.caHeader()...)}}
 	documents = append(documents, s.bmcSecrets()...)
 	for _, h := range s.Hosts {
 		if h.Static != nil && s.For("hosted") {
-			documents = append(documents, document{body: s.nmStateConfig(h)})
+			documents = append(documents, document{file: bareMetalHostsPath, body: s.nmStateConfig(h)})
 		} else if h.Static != nil {
-			documents = append(documents, document{body: s.networkSecret(h)})
+			documents = append(documents, document{file: bareMetalHostsPath, body: s.networkSecret(h)})
 		}
-		documents = append(documents, document{body: s.bareMetalHost(h)})
+		documents = append(documents, document{file: bareMetalHostsPath, body: s.bareMetalHost(h)})
 	}
 	return documents
 }

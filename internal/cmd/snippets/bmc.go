@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// secretsPath is apart from the other objects, so that those can be committed.
+const secretsPath = "secrets.yaml"
+
 type credentials struct {
 	Username quoted `yaml:"username"`
 	Password quoted `yaml:"password"`
@@ -19,7 +22,7 @@ func (h *host) credentialsName() string { return h.Name + "-bmc-secret" }
 // bmcSecrets returns copies of the hosts' Secrets, because Metal3 deletes each with its BareMetalHost.
 func (s *snippet) bmcSecrets() (documents []document) {
 	for _, h := range s.Hosts {
-		documents = append(documents, document{body: newSecret(s.metadata(h.credentialsName()), h.credentials())})
+		documents = append(documents, document{file: secretsPath, body: newSecret(s.metadata(h.credentialsName()), h.credentials())})
 	}
 	return documents
 }

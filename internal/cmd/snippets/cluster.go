@@ -4,30 +4,30 @@ package snippets
 
 type domainFields struct {
 	BaseDomain quoted `yaml:"baseDomain,omitempty"`
-	DomainNote comment
+	DomainNote missing
 }
 
 func (s *snippet) domainFields() domainFields {
 	if s.BaseDomain == "" {
-		return domainFields{DomainNote: "Add baseDomain."}
+		return domainFields{DomainNote: "Add baseDomain, or set spec.cluster.domain."}
 	}
 	return domainFields{BaseDomain: quoted(s.BaseDomain)}
 }
 
 type vipFields struct {
 	API         []quoted `yaml:"apiVIPs,flow,omitempty"`
-	APINote     comment
+	APINote     missing
 	Ingress     []quoted `yaml:"ingressVIPs,flow,omitempty"`
-	IngressNote comment
+	IngressNote missing
 }
 
 func (s *snippet) vipFields() vipFields {
 	vips := vipFields{API: quoteAll(s.Spec.Cluster.APIVIPs), Ingress: quoteAll(s.Spec.Cluster.IngressVIPs)}
 	if len(vips.API) == 0 {
-		vips.APINote = "Add apiVIPs."
+		vips.APINote = "Add apiVIPs, or set spec.cluster.apiVIPs."
 	}
 	if len(vips.Ingress) == 0 {
-		vips.IngressNote = "Add ingressVIPs."
+		vips.IngressNote = "Add ingressVIPs, or set spec.cluster.ingressVIPs."
 	}
 	return vips
 }

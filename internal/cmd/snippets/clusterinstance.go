@@ -1,5 +1,12 @@
 package snippets
 
+import corev1 "k8s.io/api/core/v1"
+
+const (
+	clusterInstancePath = "clusterinstance.yaml"
+	pullSecretName      = "pull-secret"
+)
+
 func (s *snippet) ztpDocuments() []document {
 	header := s.caHeader()
 	if len(s.CAs) > 0 {
@@ -10,11 +17,15 @@ func (s *snippet) ztpDocuments() []document {
 		nodes := document{header: header, body: map[string][]clusterNode{"nodes": s.clusterNodes()}}
 		return append([]document{nodes}, s.bmcSecrets()...)
 	}
-	header = append(header, "Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.")
-	documents := []document{{header: header, body: s.clusterInstance()}}
+	documents := []document{{file: clusterInstancePath, header: header, body: s.clusterInstance()}}
 	if device := s.EtcdDevice(); device != "" {
 		configMap := newConfigMap(s.metadata(s.etcdConfigMapName()), etcdMachineConfigFile, yamlFile{etcdMachineConfig(device)})
-		documents = append(documents, document{body: configMap})
+		documents = append(documents, document{file: clusterInstancePath, body: configMap})
+	}
+	if s.PullSecret != "" {
+		secret := newSecret(s.metadata(pullSecretName), map[string]quoted{corev1.DockerConfigJsonKey: quoted(s.PullSecret)})
+		secret.Type = string(corev1.SecretTypeDockerConfigJson)
+		documents = append(documents, document{file: secretsPath, body: secret})
 	}
 	return append(documents, s.bmcSecrets()...)
 }
@@ -24,8 +35,10 @@ func (s *snippet) etcdConfigMapName() string { return s.ClusterName + "-etcd-dis
 type clusterInstanceSpec struct {
 	ClusterName        quoted       `yaml:"clusterName"`
 	Domain             domainFields `yaml:",inline"`
+	Inputs             inputFields  `yaml:",inline"`
 	Networking         *networking  `yaml:",inline"`
-	NetworkingNote     comment
+	NetworkingNote     missing
+	TimeNote           comment
 	CPUArchitecture    string    `yaml:"cpuArchitecture,omitempty"`
 	ClusterType        string    `yaml:"clusterType"`
 	PlatformType       string    `yaml:"platformType,omitempty"`
@@ -34,6 +47,32 @@ type clusterInstanceSpec struct {
 	TemplateRefs       rows[templateRef] `yaml:"templateRefs"`
 	ExtraManifestsRefs []localRef        `yaml:"extraManifestsRefs,omitempty"`
 	Nodes              []clusterNode     `yaml:"nodes"`
+}
+
+// inputFields come from the user's flags.
+type inputFields struct {
+	ImageSet       quoted `yaml:"clusterImageSetNameRef,omitempty"`
+	ImageSetNote   missing
+	PullSecret     localRef `yaml:"pullSecretRef,omitempty"`
+	PullSecretNote missing
+	SSHKey         quoted `yaml:"sshPublicKey,omitempty"`
+	SSHKeyNote     missing
+}
+
+func (s *snippet) inputFields() inputFields {
+	fields := inputFields{ImageSet: quoted(s.ImageSet), SSHKey: quoted(s.SSHKey)}
+	if s.ImageSet == "" {
+		fields.ImageSetNote = "Add clusterImageSetNameRef, or use --image-set."
+	}
+	if s.PullSecret == "" {
+		fields.PullSecretNote = "Add pullSecretRef, or use --pull-secret."
+	} else {
+		fields.PullSecret.Name = pullSecretName
+	}
+	if s.SSHKey == "" {
+		fields.SSHKeyNote = "Add sshPublicKey, or use --ssh-key."
+	}
+	return fields
 }
 
 type templateRef struct {
@@ -52,6 +91,7 @@ func (s *snippet) clusterInstance() manifest {
 	spec := clusterInstanceSpec{
 		ClusterName:  quoted(s.ClusterName),
 		Domain:       s.domainFields(),
+		Inputs:       s.inputFields(),
 		Networking:   s.networking(),
 		ClusterType:  "SNO",
 		TemplateRefs: rows[templateRef]{{Name: "ai-cluster-templates-v1", Namespace: templateNamespace}},
@@ -59,6 +99,9 @@ func (s *snippet) clusterInstance() manifest {
 	}
 	if spec.Networking == nil {
 		spec.NetworkingNote = "Add machineNetwork, or set spec.cluster.machineNetworks."
+	}
+	if s.Hosts[0].Static != nil {
+		spec.TimeNote = timeNote
 	}
 	if s.Hosts[0].Architecture == "arm64" {
 		spec.CPUArchitecture = "aarch64"

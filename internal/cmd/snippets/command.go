@@ -2,12 +2,12 @@ package snippets
 
 import (
 	"context"
-	"crypto/x509"
-	"encoding/pem"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
@@ -15,13 +15,15 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 type snippetFlags struct {
 	memberFlags
 	Options
-	name, selector, passwordFile, caFile string
+	name, selector, dir, serverNamespace             string
+	passwordFile, caFile, pullSecretFile, sshKeyFile string
 }
 
 // NewCommand returns the command snippets.
@@ -31,8 +33,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "snippets " + strings.Join(text.Strings(Kinds()), "|") + " [NAME] [--selector LABELS]",
 		Short: "Print installer configuration for a control plane's members and for worker VMs",
 		Long: "Prints the members of the VirtualizedControlPlane NAME, the worker VMs that match --selector, or both, as installer YAML, " +
-			"including BMC passwords. Read-only.",
-		Example: cmdutil.Example("snippets abi prod -n cp1 --ca-file bmc.crt", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com"),
+			"including BMC passwords. It changes nothing in the cluster.",
+		Example: cmdutil.Example("snippets abi prod -n cp1 --dir prod --pull-secret pull-secret.json --ssh-key id_ed25519.pub",
+			"snippets ztp prod -n cp1 --secrets-only", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com"),
 		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
 			factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes), cobra.NoFileCompletions),
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -45,28 +48,61 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			if err := f.validate(); err != nil {
 				return err
 			}
+			if err := f.validateInputs(cmd); err != nil {
+				return err
+			}
 			return f.readFiles(cmd)
 		},
 	}
 	f.addTo(cmd)
-	flags := cmd.Flags()
-	flags.StringVarP(&f.selector, "selector", "l", "", "`LABELS` of exposed VMs to print as workers, such as role=worker")
-	flags.StringVar(&f.username, "username", "", "BMC user `NAME` for workers without their own credentials")
-	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the password of --username")
-	flags.StringVar(&f.TargetNamespace, "target-namespace", "", "`NAMESPACE` of the printed objects (default: the target cluster's name)")
-	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name)")
-	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate")
-	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite the disks of VMs that have already run")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		plane, err := f.read(ctx, cmd, c, f.name)
-		if err != nil {
-			return err
-		}
-		f.Warn = func(text string) { cmdutil.Warn(cmd, text) }
-		return plane.WriteSnippet(cmd.OutOrStdout(), f.Options)
+		finder := bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
+			Namespace: f.serverNamespace, Transport: factory.BMCTransport(&tls.Config{MinVersion: tls.VersionTLS12}), Quiet: true, Report: func(string) {},
+		})
+		return f.run(ctx, cmd, c, finder)
 	}})
 	return cmdutil.ControlPlaneType.AcceptFrom(1, cmd)
+}
+
+func (f *snippetFlags) addTo(cmd *cobra.Command) {
+	f.memberFlags.addTo(cmd)
+	cmdutil.AddServerNamespaceFlag(cmd, &f.serverNamespace)
+	flags := cmd.Flags()
+	flags.StringVarP(&f.selector, "selector", "l", "", "`LABELS` of exposed VMs to print as workers, such as role=worker")
+	flags.StringVar(&f.dir, "dir", "", "write the installer's files to this `DIRECTORY` instead of printing them; edited files are never replaced")
+	flags.StringVar(&f.pullSecretFile, "pull-secret", "", "`FILE` with the new cluster's pull secret, for abi, ipi and ztp")
+	flags.StringVar(&f.sshKeyFile, "ssh-key", "", "`FILE` with SSH public keys for the new cluster's nodes, for abi, ipi and ztp")
+	flags.StringVar(&f.ImageSet, "image-set", "", "`NAME` of the hub's ClusterImageSet, for ztp")
+	flags.BoolVar(&f.SecretsOnly, "secrets-only", false, "print only the BMC Secrets, to apply them after a password has changed")
+	flags.StringVar(&f.username, "username", "", "BMC user `NAME` for workers without their own credentials")
+	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the password of --username")
+	flags.StringVar(&f.TargetNamespace, "target-namespace", "",
+		"`NAMESPACE` of the printed objects (default: the target cluster's name, or "+machineAPINamespace+" for abi and ipi)")
+	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name)")
+	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate (default: the server's, if self-signed)")
+	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
+	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite the disks of VMs that have already run")
+}
+
+func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, finder *bmcaccess.Finder) error {
+	plane, err := f.read(ctx, cmd, c, f.name)
+	if err != nil {
+		return err
+	}
+	f.Warn = func(text string) { cmdutil.Warn(cmd, text) }
+	s, err := plane.newSnippet(f.Options)
+	if err != nil {
+		return err
+	}
+	s.askServer(ctx, finder, time.Now().Add(settleTime))
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	s.warn()
+	if f.dir == "" {
+		return s.write(cmd.OutOrStdout())
+	}
+	return s.writeDirectory(f.dir, func(change string) { _, _ = fmt.Fprintln(cmd.OutOrStdout(), text.Printable(change)) })
 }
 
 func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err error) {
@@ -113,7 +149,34 @@ func (f *snippetFlags) validate() error {
 	return nil
 }
 
+// validateInputs refuses the flags for the installer's files where they would have no effect.
+func (f *snippetFlags) validateInputs(cmd *cobra.Command) error {
+	for _, name := range []string{"dir", "pull-secret", "ssh-key", "image-set"} {
+		if flag := cmd.Flag(name); flag.Changed && flag.Value.String() == "" { // an unset shell variable must not print the passwords
+			return fmt.Errorf("--%s is empty", name)
+		}
+	}
+	hasKeys := f.pullSecretFile != "" || f.sshKeyFile != ""
+	switch {
+	case f.SecretsOnly && (hasKeys || f.ImageSet != "" || f.dir != ""):
+		return errors.New("--secrets-only cannot be used with --dir, --pull-secret, --ssh-key or --image-set")
+	case hasKeys && !slices.Contains([]Kind{"abi", "ipi", "ztp"}, f.Kind):
+		return errors.New("--pull-secret and --ssh-key apply only to abi, ipi and ztp")
+	case f.ImageSet != "" && f.Kind != "ztp":
+		return errors.New("--image-set applies only to ztp; openshift-install installs its own release")
+	case f.ImageSet != "" && len(validation.IsDNS1123Subdomain(f.ImageSet)) > 0:
+		return fmt.Errorf("--image-set: %q must be the name of a ClusterImageSet on the hub", f.ImageSet)
+	}
+	return nil
+}
+
 func (f *snippetFlags) readFiles(cmd *cobra.Command) (err error) {
+	if f.PullSecret, err = readParsed("--pull-secret", f.pullSecretFile, parsePullSecret); err != nil {
+		return err
+	}
+	if f.SSHKey, err = readParsed("--ssh-key", f.sshKeyFile, parseSSHKeys); err != nil {
+		return err
+	}
 	if f.passwordFile != "" {
 		if f.password, err = cmdutil.ReadPasswordFile(f.passwordFile); err != nil {
 			return fmt.Errorf("--password-file: %w", err)
@@ -126,23 +189,4 @@ func (f *snippetFlags) readFiles(cmd *cobra.Command) (err error) {
 		f.CAs, err = readCertificates(f.caFile)
 	}
 	return err
-}
-
-// readCertificates skips all other PEM blocks, so that a private key in the same file is never printed.
-func readCertificates(path string) (certificates []*x509.Certificate, err error) {
-	text, err := cmdutil.ReadCAFile(path)
-	if err != nil {
-		return nil, err
-	}
-	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
-		if block.Type != "CERTIFICATE" {
-			continue
-		}
-		certificate, err := x509.ParseCertificate(block.Bytes)
-		if err != nil {
-			return nil, fmt.Errorf("--ca-file: certificate %d in %s: %w", len(certificates)+1, path, err)
-		}
-		certificates = append(certificates, certificate)
-	}
-	return certificates, nil
 }

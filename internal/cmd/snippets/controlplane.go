@@ -52,6 +52,9 @@ func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, err
 	if err != nil {
 		return nil, err
 	}
+	if s.Name == "" {
+		p.borrowAddresses(ctx, c, workers)
+	}
 	known := members.Names(plane)
 	for i := range workers {
 		known = append(known, workers[i].Name)

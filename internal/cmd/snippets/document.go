@@ -2,7 +2,6 @@ package snippets
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,13 +11,14 @@ import (
 
 // document is one YAML document of a snippet. Either part may be missing.
 type document struct {
+	// file is its path in the directory of --dir, or "" for a part of a file that the user has.
+	file string
 	// header holds the lines of a comment above the body. Format text from a user with %q, which escapes line breaks.
 	header []string
 	body   any
 }
 
-// writeDocuments writes nothing unless it can encode all of them.
-func writeDocuments(out io.Writer, documents []document) error {
+func encodeDocuments(documents []document) (string, error) {
 	var all strings.Builder
 	for i, d := range documents {
 		if i > 0 {
@@ -32,12 +32,31 @@ func writeDocuments(out io.Writer, documents []document) error {
 		}
 		body, err := encode(d.body)
 		if err != nil {
-			return fmt.Errorf("failed to encode the snippet: %w", err)
+			return "", fmt.Errorf("failed to encode the snippet: %w", err)
 		}
 		all.WriteString(body)
 	}
-	_, err := io.WriteString(out, all.String())
-	return err
+	return all.String(), nil
+}
+
+// missingFields returns the text of every field of type [missing]. The documents must be encodable.
+func missingFields(documents []document) (texts []string) {
+	var collect func(*yaml.Node)
+	collect = func(node *yaml.Node) {
+		if node.Tag == missingTag && node.Value != "" {
+			texts = append(texts, node.Value)
+		}
+		for _, child := range node.Content {
+			collect(child)
+		}
+	}
+	for _, d := range documents {
+		var root yaml.Node
+		if root.Encode(d.body) == nil {
+			collect(&root)
+		}
+	}
+	return texts
 }
 
 func encode(value any) (string, error) {
@@ -99,17 +118,22 @@ type (
 	comment string
 	// lineComment ends the first line of the field before it, which must be present.
 	lineComment string
+	// missing is a comment that says what the user must add before the installer can read the document.
+	missing string
 )
 
 // The encoder takes comments only from nodes, so these YAML tags mark the fields for attachComments.
 const (
 	commentTag     = "!comment"
 	lineCommentTag = "!lineComment"
+	missingTag     = "!missing"
 )
 
 func (c comment) MarshalYAML() (any, error) { return tagged(commentTag, string(c)), nil }
 
 func (c lineComment) MarshalYAML() (any, error) { return tagged(lineCommentTag, string(c)), nil }
+
+func (m missing) MarshalYAML() (any, error) { return tagged(missingTag, string(m)), nil }
 
 func tagged(tag, value string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Style: yaml.DoubleQuotedStyle, Tag: tag, Value: value}
@@ -129,7 +153,7 @@ func attachComments(node *yaml.Node) {
 	for pair := range slices.Chunk(node.Content, 2) {
 		key := pair[0]
 		value := pair[1]
-		isComment := value.Tag == commentTag || value.Tag == lineCommentTag
+		isComment := slices.Contains([]string{commentTag, lineCommentTag, missingTag}, value.Tag)
 		switch {
 		case !isComment:
 			key.HeadComment = strings.Join(pending, "\n")

@@ -40,6 +40,8 @@ type host struct {
 	Static *staticConfig
 
 	spec *kubevirtv1.VirtualMachineInstanceSpec
+	// bmcProblem is why the server refuses the host's BMC, or "".
+	bmcProblem string
 }
 
 func newHost(m *machine, r role) (h *host, err error) {

@@ -44,7 +44,7 @@ func field(t *testing.T, documents, path string) string {
 }
 
 func TestProductionExampleHasBothVIPsInItsMachineNetwork(t *testing.T) {
-	out := production(t).snippet(t, Options{Kind: "abi"})
+	out := production(t).snippet(t, Options{Kind: "abi", PullSecret: pullSecret, SSHKey: publicKey})
 	require.Equal(t, "- cidr: 192.0.2.0/24", field(t, out, "networking.machineNetwork"))
 	require.Equal(t, "- 192.0.2.10", field(t, out, "platform.baremetal.apiVIPs"))
 	require.Equal(t, "- 192.0.2.11", field(t, out, "platform.baremetal.ingressVIPs"))
@@ -145,15 +145,13 @@ func TestMembersWithTheirOwnNamesAreFound(t *testing.T) {
 	require.Regexp(t, `(?s)name: master-a.*name: master-b.*name: prod-2`, field(t, d.snippet(t, Options{Kind: "ipi"}), "platform.baremetal.hosts"))
 }
 
-// refusal returns the error of a snippet, which must print nothing.
+// refusal returns the error that precedes any output.
 func (d *fixture) refusal(t *testing.T, o Options) error {
 	t.Helper()
 	p, err := d.read(t)
 	if err != nil {
 		return err
 	}
-	var out strings.Builder
-	err = p.WriteSnippet(&out, o)
-	require.Empty(t, out.String())
+	_, err = p.newSnippet(o)
 	return err
 }

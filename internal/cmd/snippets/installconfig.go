@@ -2,7 +2,7 @@ package snippets
 
 import "fmt"
 
-const installConfigHeader = "install-config.yaml; add pullSecret and sshKey."
+const installConfigPath = "install-config.yaml"
 
 func (s *snippet) ipiDocuments() []document {
 	if !s.NewCluster() {
@@ -10,10 +10,10 @@ func (s *snippet) ipiDocuments() []document {
 		return []document{{header: []string{header}, body: s.platformHosts()}}
 	}
 	header := []string{
-		installConfigHeader,
+		installConfigPath,
 		"The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.",
 	}
-	return append([]document{{header: header, body: s.installConfig()}}, s.etcdDocuments()...)
+	return append([]document{{file: installConfigPath, header: header, body: s.installConfig()}}, s.etcdDocuments()...)
 }
 
 type installConfig struct {
@@ -21,10 +21,14 @@ type installConfig struct {
 	Metadata       metadata     `yaml:"metadata"`
 	Domain         domainFields `yaml:",inline"`
 	Networking     *networking  `yaml:"networking,omitempty"`
-	NetworkingNote comment
+	NetworkingNote missing
 	ControlPlane   machinePool   `yaml:"controlPlane"`
 	Compute        []machinePool `yaml:"compute"`
 	Platform       platform      `yaml:"platform"`
+	PullSecret     quoted        `yaml:"pullSecret,omitempty"`
+	PullSecretNote missing
+	SSHKey         quoted `yaml:"sshKey,omitempty"`
+	SSHKeyNote     missing
 }
 
 type machinePool struct {
@@ -52,6 +56,14 @@ func (s *snippet) installConfig() installConfig {
 			ReplicasNote: "raise it for each worker that you add to the hosts",
 			Architecture: quoted(s.WorkerArchitecture()),
 		}},
+		PullSecret: quoted(s.PullSecret),
+		SSHKey:     quoted(s.SSHKey),
+	}
+	if s.PullSecret == "" {
+		config.PullSecretNote = "Add pullSecret, or use --pull-secret."
+	}
+	if s.SSHKey == "" {
+		config.SSHKeyNote = "Add sshKey, or use --ssh-key."
 	}
 	if config.Networking == nil {
 		config.NetworkingNote = "Add networking, or set spec.cluster.machineNetworks."

@@ -3,6 +3,7 @@ package snippets
 const (
 	etcdMachineConfigName = "98-etcd-disk"
 	etcdMachineConfigFile = etcdMachineConfigName + ".yaml"
+	etcdMachineConfigPath = "openshift/" + etcdMachineConfigFile
 )
 
 // etcdDocuments returns the file that has openshift-install mount the etcd disk, if there is such a disk.
@@ -11,7 +12,7 @@ func (s *snippet) etcdDocuments() []document {
 	if device == "" {
 		return nil
 	}
-	return []document{{header: []string{"openshift/" + etcdMachineConfigFile + ", in the installation directory"}, body: etcdMachineConfig(device)}}
+	return []document{{file: etcdMachineConfigPath, header: []string{etcdMachineConfigPath + ", in the installation directory"}, body: etcdMachineConfig(device)}}
 }
 
 type ignitionConfig struct {

@@ -22,6 +22,9 @@ var families = map[network.Family]family{
 	network.IPv6: {network.IPv6, netip.IPv6Unspecified(), netip.MustParsePrefix("fd01::/48"), netip.MustParsePrefix("fd02::/112"), 64},
 }
 
+// timeNote has the same field in AgentConfig and ClusterInstance.
+const timeNote = "Hosts without DHCP use public NTP servers. If they cannot reach those, list yours in additionalNTPSources."
+
 // staticConfig configures a host's boot interface. It has at least one address and, as the CRD requires, one nameserver.
 type staticConfig struct {
 	Addresses   []staticAddress
@@ -51,4 +54,12 @@ func (s *snippet) staticConfigOf(h *host) (*staticConfig, error) {
 		config.Addresses = append(config.Addresses, staticAddress{address, families[network.FamilyOf(address.IP)]})
 	}
 	return config, nil
+}
+
+// dhcpProblem is for a worker that was probably forgotten. The installer would wait for it for ever.
+func (s *snippet) dhcpProblem(h *host) string {
+	if h.Static != nil || s.Spec.Cluster.StaticAddresses == nil {
+		return ""
+	}
+	return "no address, unless its subnet has a DHCP server; add it to spec.cluster.staticAddresses.hosts of the control plane"
 }

@@ -20,7 +20,7 @@ type Kind string
 // Kinds returns all installation methods.
 func Kinds() []Kind { return []Kind{"abi", "ipi", "ztp", "baremetalhost", "capm3", "hosted"} }
 
-// Options configures [ControlPlane.WriteSnippet].
+// Options configures a snippet.
 type Options struct {
 	Kind Kind
 	// TargetNamespace holds the printed objects, and agents register with InfraEnv. Both default to the target
@@ -31,7 +31,11 @@ type Options struct {
 	Insecure bool
 	// Reinstall prints VMs that have already run as if they were new.
 	Reinstall bool
-	// Warn, if set, is told why the printed configuration may not install.
+	// PullSecret, SSHKey and ImageSet complete the configuration of a new cluster.
+	PullSecret, SSHKey, ImageSet string
+	// SecretsOnly prints only the BMC Secrets, which can be applied again without changing a host.
+	SecretsOnly bool
+	// Warn is told why the printed configuration may not install.
 	Warn func(string)
 }
 
@@ -43,33 +47,49 @@ type snippet struct {
 	Network                 *network.Plan
 	// Hosts lists the members, then the workers.
 	Hosts []*host
+
+	// caErr is why the server's certificate was not added to CAs, and bmcErr why not all BMCs were checked.
+	caErr, bmcErr error
 }
 
-// WriteSnippet writes installer YAML, including passwords. It writes nothing if the YAML would be wrong or unsafe.
-func (p *ControlPlane) WriteSnippet(out io.Writer, o Options) (err error) {
+// newSnippet fails if the YAML would be wrong or unsafe.
+func (p *ControlPlane) newSnippet(o Options) (s *snippet, err error) {
 	name, base, _ := strings.Cut(cmp.Or(p.Spec.Cluster.Domain, p.Name), ".")
-	o.TargetNamespace, o.InfraEnv = cmp.Or(o.TargetNamespace, name), cmp.Or(o.InfraEnv, name)
-	s := &snippet{ControlPlane: p, Options: o, ClusterName: name, BaseDomain: base}
+	s = &snippet{ControlPlane: p, Options: o, ClusterName: name, BaseDomain: base}
+	if s.For("abi", "ipi") {
+		s.TargetNamespace = cmp.Or(s.TargetNamespace, machineAPINamespace)
+	}
+	s.TargetNamespace = cmp.Or(s.TargetNamespace, name)
+	s.InfraEnv = cmp.Or(s.InfraEnv, name)
 	if s.Network, err = network.Parse(p.Spec.Cluster); err != nil {
-		return fmt.Errorf("spec.cluster: %w", err)
+		return nil, fmt.Errorf("spec.cluster: %w", err)
 	}
 	for _, m := range slices.Concat(p.Members, p.Workers) {
 		if err := s.addHost(m); err != nil {
-			return fmt.Errorf("VM %s: %w", m.Name, err)
+			return nil, fmt.Errorf("VM %s: %w", m.Name, err)
 		}
 	}
-	if err := s.check(); err != nil {
+	return s, s.check()
+}
+
+// write prints the installer's YAML, including passwords. It writes nothing unless it can encode all of it.
+func (s *snippet) write(out io.Writer) error {
+	text, err := encodeDocuments(s.documents())
+	if err != nil {
 		return err
 	}
-	if o.Warn != nil {
-		for _, warning := range s.warnings() {
-			o.Warn(warning)
-		}
-	}
-	return writeDocuments(out, s.documents())
+	_, err = io.WriteString(out, text)
+	return err
 }
 
 func (s *snippet) addHost(m *machine) error {
+	if s.HasBMC() && m.Username == "" {
+		return fmt.Errorf("it has no annotation %s; add one, or use --username and --password-file", markers.Credentials)
+	}
+	if s.SecretsOnly { // nothing else about the VM matters
+		s.Hosts = append(s.Hosts, &host{machine: m})
+		return nil
+	}
 	r := worker
 	if slices.Contains(s.Members, m) {
 		r = master
@@ -83,8 +103,6 @@ func (s *snippet) addHost(m *machine) error {
 		return fmt.Errorf("its MAC address %s is also that of %s", h.BootMAC, s.Hosts[twin].Name)
 	case s.HasBMC() && h.BMCAddress == "":
 		return errors.New("its BMC address is unknown; use --bmc-url")
-	case s.HasBMC() && h.Username == "":
-		return fmt.Errorf("it has no annotation %s; add one, or use --username and --password-file", markers.Credentials)
 	}
 	h.Used = h.Used && !s.Reinstall
 	h.Static, err = s.staticConfigOf(h)
@@ -94,7 +112,12 @@ func (s *snippet) addHost(m *machine) error {
 
 // check refuses what the installer would reject.
 func (s *snippet) check() error {
+	hasClusterInputs := s.PullSecret != "" || s.SSHKey != "" || s.ImageSet != ""
 	switch {
+	case s.SecretsOnly:
+		return nil
+	case hasClusterInputs && !s.NewCluster():
+		return errors.New("--pull-secret, --ssh-key and --image-set apply only to a new cluster, with all its members")
 	case s.For("abi", "ipi") && len(s.Members) > 0 && !s.NewCluster():
 		return fmt.Errorf("%s installs a new cluster and needs all %d members; to add a member to a running cluster, "+
 			"use the kind baremetalhost with --target-namespace openshift-machine-api, and create a Machine for it",
@@ -116,6 +139,9 @@ func (s *snippet) usedHosts() string {
 }
 
 func (s *snippet) documents() []document {
+	if s.SecretsOnly {
+		return s.bmcSecrets()
+	}
 	switch s.Options.Kind {
 	case "abi":
 		return s.abiDocuments()
@@ -141,7 +167,10 @@ func (s *snippet) NewCluster() bool {
 }
 
 // HasBMC reports whether the snippet lists BMCs. The agent's own files do not.
-func (s *snippet) HasBMC() bool { return !s.For("abi") || s.NewCluster() && s.Spec.Replicas > 1 }
+func (s *snippet) HasBMC() bool {
+	hasPlatformHosts := s.NewCluster() && s.Spec.Replicas > 1
+	return !s.For("abi") || hasPlatformHosts || s.SecretsOnly
+}
 
 // UserManaged reports whether an external load balancer serves the VIPs.
 func (s *snippet) UserManaged() bool { return s.Spec.Cluster.LoadBalancer == v1alpha1.UserManaged }

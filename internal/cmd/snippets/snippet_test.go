@@ -17,12 +17,24 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-func (d *fixture) snippet(t *testing.T, o Options) string {
+func (d *fixture) newSnippet(t *testing.T, o Options) *snippet {
 	t.Helper()
 	p, err := d.read(t)
 	require.NoError(t, err)
+	if o.Warn == nil {
+		o.Warn = func(string) {}
+	}
+	s, err := p.newSnippet(o)
+	require.NoError(t, err)
+	return s
+}
+
+func (d *fixture) snippet(t *testing.T, o Options) string {
+	t.Helper()
+	s := d.newSnippet(t, o)
+	s.warn()
 	var out strings.Builder
-	require.NoError(t, p.WriteSnippet(&out, o))
+	require.NoError(t, s.write(&out))
 	for document := range strings.SplitSeq(out.String(), "\n---\n") {
 		require.NoError(t, yaml.UnmarshalStrict([]byte(document), &map[string]any{}), document)
 	}

@@ -9,9 +9,23 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// warnings returns the reasons why the snippet may not install. It makes no connection, because the installer's view of
-// the network is not this command's.
-func (s *snippet) warnings() []string {
+// warn reports the reasons why the snippet may not install.
+func (s *snippet) warn() {
+	warnings := s.hostWarnings(func(h *host) string { return h.bmcProblem })
+	if s.bmcErr != nil {
+		warnings = append(warnings, "failed to check the BMCs: "+s.bmcErr.Error())
+	}
+	if !s.SecretsOnly {
+		warnings = append(warnings, s.installationWarnings()...)
+	}
+	for _, warning := range warnings {
+		if warning != "" {
+			s.Warn(warning)
+		}
+	}
+}
+
+func (s *snippet) installationWarnings() []string {
 	warnings := []string{s.usedWarning(), s.etcdWarning(), s.namespaceWarning()}
 	if s.HasBMC() {
 		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
@@ -22,8 +36,7 @@ func (s *snippet) warnings() []string {
 	if s.For("abi", "ipi", "ztp", "hosted") {
 		warnings = append(warnings, s.hostWarnings(s.sizeProblem)...)
 	}
-	warnings = append(warnings, s.hostWarnings((*host).efiProblem)...)
-	return slices.DeleteFunc(warnings, func(warning string) bool { return warning == "" })
+	return slices.Concat(warnings, s.hostWarnings((*host).efiProblem), s.hostWarnings(s.dhcpProblem))
 }
 
 // hostWarnings returns one warning for all hosts that have the same problem.
@@ -79,12 +92,16 @@ func (s *snippet) certificateWarning() string {
 		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(service.Hostname()) == nil
 	}
 	switch {
-	case s.Insecure || !service.UsesTLS() || s.For("ztp") && len(s.CAs) == 0: // ZTP's default templates do not verify
+	case s.needsCA():
+		const warning = "the installer will reject the BMC's certificate unless it already trusts its CA; use --ca-file or --insecure"
+		if s.caErr != nil {
+			return warning + " (" + s.caErr.Error() + ")"
+		}
+		return warning
+	case len(s.CAs) == 0 || !service.UsesTLS():
 		return ""
-	case len(s.CAs) == 0:
-		return "the installer will reject the BMC's certificate unless it already trusts its CA, and the generated one is self-signed; use --ca-file or --insecure"
 	case len(current) == 0:
-		return "verification will fail: every certificate in --ca-file has expired or is not valid yet"
+		return "verification will fail: the certificate for the BMC has expired or is not valid yet"
 	case !slices.ContainsFunc(current, mayVerify):
 		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; see server.tls.hosts"
 	case !s.For("abi", "ipi"):

@@ -10,6 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -34,6 +35,29 @@ func (p *ControlPlane) listWorkers(ctx context.Context, c client.Reader, selecto
 	}
 	slices.SortFunc(vms, func(a, b kubevirtv1.VirtualMachine) int { return cmp.Compare(a.Name, b.Name) })
 	return vms, nil
+}
+
+// borrowAddresses gives workers that were selected alone the static addresses of a control plane in their namespace. It
+// prefers one that lists a worker. Without any, or if they cannot be listed, the workers use DHCP.
+func (p *ControlPlane) borrowAddresses(ctx context.Context, c client.Reader, workers []kubevirtv1.VirtualMachine) {
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if c.List(ctx, &planes, client.InNamespace(p.Namespace)) != nil { // the controller and its CRD are optional
+		return
+	}
+	isWorker := func(h v1alpha1.HostAddresses) bool {
+		return slices.ContainsFunc(workers, func(vm kubevirtv1.VirtualMachine) bool { return vm.Name == h.Name })
+	}
+	for i := range planes.Items {
+		cluster := planes.Items[i].Spec.Cluster
+		if cluster.StaticAddresses == nil {
+			continue
+		}
+		if p.Spec.Cluster.StaticAddresses == nil || slices.ContainsFunc(cluster.StaticAddresses.Hosts, isWorker) {
+			p.Spec.Cluster = v1alpha1.Cluster{
+				MachineNetworks: cluster.MachineNetworks, WorkerNetworks: cluster.WorkerNetworks, StaticAddresses: cluster.StaticAddresses,
+			}
+		}
+	}
 }
 
 // readWorkers leaves the BMC address and credentials empty if they are unknown, because not every snippet needs them.

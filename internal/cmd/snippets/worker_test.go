@@ -13,6 +13,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -136,5 +137,32 @@ func TestRootDeviceHintsFollowTheVMsOwnDisks(t *testing.T) {
 		w.devices.Disks = nil
 		require.NoError(t, yaml.UnmarshalStrict([]byte(disks), &w.devices.Disks))
 		require.Equal(t, want, field(t, d.snippet(t, Options{Kind: "baremetalhost"}), "spec.rootDeviceHints"))
+	}
+}
+
+func TestWorkersSelectedAloneGetTheStaticAddressesOfTheControlPlane(t *testing.T) {
+	d := production(t)
+	d.Name = ""
+	d.addWorker()
+	d.addWorker()
+	static := d.Plane.Spec.Cluster.StaticAddresses
+	static.Hosts = append(static.Hosts, v1alpha1.HostAddresses{Name: "worker-0", Addresses: []v1alpha1.IP{"192.0.2.30"}})
+	var warnings string
+	out := d.snippet(t, Options{Kind: "abi", Warn: func(text string) { warnings += text + "\n" }})
+	require.Contains(t, out, "192.0.2.30")
+	require.Regexp(t, `(?m)^worker-1: no address, unless its subnet has a DHCP server`, warnings)
+}
+
+func TestSecretsOnlyPrintsNothingThatCouldChangeAHost(t *testing.T) {
+	for kind, namespace := range map[Kind]string{"abi": "openshift-machine-api", "ipi": "openshift-machine-api", "ztp": "east", "baremetalhost": "east"} {
+		d := newFixture(t)
+		d.Members = []string{"prod-1"}
+		d.Plane.Status.Members[1].Installed = true
+		out := d.snippet(t, Options{Kind: kind, SecretsOnly: true, Warn: func(text string) { t.Error(text) }})
+		var secret corev1.Secret
+		require.NotContains(t, out, "---")
+		require.NoError(t, yaml.UnmarshalStrict([]byte(out), &secret))
+		require.Equal(t, namespace+"/prod-1-bmc-secret", secret.Namespace+"/"+secret.Name)
+		require.Equal(t, "example: #prod-1", secret.StringData["password"])
 	}
 }

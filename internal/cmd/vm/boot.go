@@ -17,11 +17,8 @@ import (
 
 // bootOptions configures [targets.boot].
 type bootOptions struct {
-	image    *image
-	accepted consent
-	dryRun   bool
-	// quorumFlag is that of [change].
-	quorumFlag string
+	image  *image
+	dryRun bool
 	// diskFirst puts the disk before the image for this boot. It annotates the VMs through cluster.
 	diskFirst bool
 	cluster   client.Writer
@@ -35,7 +32,7 @@ var firmwareTimeout = 45 * time.Second
 
 // boot boots the VMs from the image once and prints progress until they run. It changes nothing unless all pass their
 // checks; after that, one failure does not stop the others.
-func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error {
+func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions, p permission) error {
 	var sending *uploads
 	if o.image.file != nil && !o.dryRun {
 		sending = newUploads(o.image, len(vms), out)
@@ -45,7 +42,7 @@ func (vms targets) boot(ctx context.Context, out io.Writer, o bootOptions) error
 	ctx, stopUploads := context.WithCancel(ctx)
 	defer stopUploads()
 	return vms.apply(ctx, out, change{
-		verb: "boot", action: risk.BootImage, accepted: o.accepted, quorumFlag: o.quorumFlag, dryRun: o.dryRun,
+		verb: "boot", action: risk.BootImage, permission: p, dryRun: o.dryRun,
 		create: func(t *tracker) operation { return &bootOperation{tracker: t, bootOptions: o, uploads: sending} },
 	})
 }
@@ -80,8 +77,8 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 			return nil, err
 		}
 	}
-	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" {
-		b.report("after this one boot, the VM boots from " + text.Printable(next))
+	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" && !b.repeatsInstaller() {
+		b.tell("after this one boot, the VM boots from " + text.Printable(next))
 	}
 	risks = slices.Clone(risks)
 	for i := range risks {
@@ -90,6 +87,10 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 		}
 	}
 	return slices.DeleteFunc(risks, func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
+}
+
+func (b *bootOperation) repeatsInstaller() bool {
+	return b.before.hasRisk(risk.InstallerRepeats) && !b.diskFirst
 }
 
 // mayOverwrite overrules a server of an earlier release, which knows of blank disks only while the controller runs.
@@ -120,7 +121,7 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 		return err
 	}
 	switch {
-	case b.before.hasRisk(risk.InstallerRepeats) && !b.diskFirst:
+	case b.repeatsInstaller():
 		b.report("started with the image; when the installer has finished, restart it with `kubevirt-redfish power restart --force`")
 	case b.diskFirst:
 		b.report("started; without rebootPolicy the disk comes first, and the image runs only if the disk does not boot")

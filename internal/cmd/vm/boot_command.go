@@ -29,7 +29,7 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 		Short: "Boot VMs or a control plane from an image, once",
 		Long: "Has the Redfish server import the image and start each VM from it once, then waits until all run.\n" +
 			"Fails if the image cannot boot with a VM's firmware, or the firmware passes over it.\n" +
-			"Changes nothing if a VM is on (see --restart) or its disks may contain data (see --reinstall).\n" +
+			"Asks first if a VM is on (see --restart) or its disks may contain data (see --reinstall). Without a terminal, it refuses.\n" +
 			"Ctrl-C cancels the boot. --timeout ends only the wait, unless a file is still being uploaded.\n\n" + selectionHelp,
 		Example: cmdutil.Example("boot vm/vm-1 -n cp1 --iso ./agent.iso", "boot -l role=worker -n cp1 --iso ./agent.iso",
 			"boot prod -n cp1 --iso http://images.example.com/agent.iso"),
@@ -55,14 +55,15 @@ func (f *bootFlags) boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 		return fmt.Errorf("--disk-first %w", bmcaccess.ErrNeedsKubernetes)
 	}
 	o.cluster = c.Client
+	p := permission{ask: f.ask}
 	if f.namesWholePlane() {
-		o.quorumFlag = "--restart"
+		p.quorumFlag = "--restart"
 	}
 	restartsWholePlane := f.restart && f.namesWholePlane()
-	o.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)
+	p.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)
 	if o.image, err = f.image.open(ctx, cmd, c); err != nil {
 		return err
 	}
 	defer o.image.close()
-	return vms.boot(ctx, cmd.OutOrStdout(), o)
+	return vms.boot(ctx, cmd.OutOrStdout(), o, p)
 }

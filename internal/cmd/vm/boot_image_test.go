@@ -133,8 +133,10 @@ no check has failed; nothing was changed (dry run)
 func TestRiskOfANewerServerNeedsConsentToo(t *testing.T) {
 	vm := &tracker{targetBMC: targetBMC{target: &target{}}}
 	risks := []risk.Risk{{ID: "Future", Message: "It ends.\x1b[2J", Consent: "End it"}}
-	require.NoError(t, vm.checkConsent(risks, change{accepted: consent{"Future"}}))
-	err := vm.checkConsent(risks, change{accepted: consent{"DataOverwritten"}})
+	vm.accepted = consent{"Future"}
+	require.NoError(t, vm.checkConsent(risks, change{}))
+	vm.accepted = consent{"DataOverwritten"}
+	err := vm.checkConsent(risks, change{})
 	require.ErrorContains(t, err, "use --accept-risk Future.")
 	require.NotContains(t, err.Error(), "\x1b")
 }

@@ -10,9 +10,9 @@ import (
 )
 
 // eject ejects the VMs' images, and clears a boot override for the CD or, with clearAny, for any target.
-func (vms targets) eject(ctx context.Context, out io.Writer, accepted consent, clearAny bool) error {
+func (vms targets) eject(ctx context.Context, out io.Writer, p permission, clearAny bool) error {
 	return vms.apply(ctx, out, change{
-		verb: "eject the image of", action: risk.Eject, accepted: accepted,
+		verb: "eject the image of", action: risk.Eject, permission: p,
 		create: func(t *tracker) operation { return &ejectOperation{tracker: t, clearAny: clearAny} },
 	})
 }

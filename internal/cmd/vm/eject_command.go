@@ -25,6 +25,6 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd.Flags().BoolVar(&force, "force", false, "also eject from running VMs that are not installed yet")
 	cmd.Flags().BoolVar(&clearAny, "clear-override", false, "also clear a boot override for the network or a disk")
 	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
-		return vms.eject(ctx, cmd.OutOrStdout(), f.accepted.with(risk.InstallerNeedsImage, force), clearAny)
+		return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: f.accepted.with(risk.InstallerNeedsImage, force), ask: f.ask}, clearAny)
 	})
 }

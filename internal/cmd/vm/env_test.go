@@ -83,6 +83,10 @@ type testEnv struct {
 	isReleased  atomic.Bool
 	// environment holds the commands' variables.
 	environment map[string]string
+	// stderr is that of the last command.
+	stderr strings.Builder
+	// ask stands for a terminal. It may be nil.
+	ask cmdutil.Asker
 }
 
 // newTestEnv makes the test parallel. It passes each request to intercept first. A nonzero status becomes the response.
@@ -314,12 +318,13 @@ func (s *testEnv) runUntil(ctx context.Context, t *testing.T, line, text string)
 	t.Helper()
 	ctx, cancel := context.WithTimeout(ctx, testwait.Timeout)
 	defer cancel()
-	f := cmdutil.Factory{Connect: s.connect, Env: func(name string) (string, bool) { return s.environment[name], s.environment[name] != "" }}
+	f := cmdutil.Factory{Connect: s.connect, Ask: s.ask, Env: func(name string) (string, bool) { return s.environment[name], s.environment[name] != "" }}
 	root := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
 	root.AddCommand(NewBootCommand(f), NewPowerCommand(f), NewEjectCommand(f), list.NewCommand(f), newCheckCommand(f))
 	var out strings.Builder
 	root.SetOut(cancelOn{text, &out, cancel})
-	root.SetErr(t.Output())
+	s.stderr.Reset()
+	root.SetErr(io.MultiWriter(t.Output(), &s.stderr))
 	root.SetIn(strings.NewReader(""))
 	root.SetArgs(strings.Fields(line))
 	if err := root.ExecuteContext(ctx); err != nil {

@@ -13,7 +13,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -41,16 +40,23 @@ type operation interface {
 // change is what a command does to its VMs.
 type change struct {
 	// verb completes "failed to".
-	verb     string
-	action   risk.Action
+	verb   string
+	action risk.Action
+	permission
+	// dryRun ends the change after its checks.
+	dryRun bool
+	create func(*tracker) operation
+}
+
+// permission is how the user consents to the risks of a change.
+type permission struct {
 	accepted consent
 	// confirm, if set, takes the place of accepted.
 	confirm confirmation
 	// quorumFlag is the flag that is short for --accept-risk QuorumLoss with this selection, or "".
 	quorumFlag string
-	// dryRun ends the change after its checks.
-	dryRun bool
-	create func(*tracker) operation
+	// ask is nil if nobody can answer a question.
+	ask cmdutil.Asker
 }
 
 // confirmation judges the selection as a whole, once its systems have been read. It returns the user's consent for it.
@@ -66,37 +72,18 @@ func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 		defer trackers[i].client.CloseIdleConnections()
 		trackers[i].operation = c.create(trackers[i])
 	}
-	if err := checkAll(ctx, trackers, c); err != nil {
+	if err := checkAll(ctx, trackers, c, lines); err != nil {
 		return err
 	}
 	if c.dryRun {
 		lines.Print(DryRunSummary(slices.ContainsFunc(trackers, func(t *tracker) bool { return t.isUnchecked })))
 		return nil
 	}
+	for _, t := range trackers {
+		t.isRunning = true
+	}
 	if failed := runAll(trackers, func(t *tracker) error { return t.perform(ctx) }); failed != "" {
 		return fmt.Errorf("failed to %s %s", c.verb, failed)
-	}
-	return nil
-}
-
-// checkAll reads all systems before it judges any, because some risks come only from acting on several.
-func checkAll(ctx context.Context, trackers []*tracker, c change) (err error) {
-	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
-		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
-			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
-		}
-	}
-	failed := runAll(trackers, func(t *tracker) error { return t.tryBriefly(ctx, t.readBefore) })
-	if failed == "" && c.confirm != nil {
-		if c.accepted, err = c.confirm(c.action, trackers); err != nil {
-			return err
-		}
-	}
-	if failed == "" {
-		failed = runAll(trackers, func(t *tracker) error { return t.checkChange(ctx, c, t.risksOf(c.action, trackers)) })
-	}
-	if failed != "" {
-		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
 	}
 	return nil
 }
@@ -109,7 +96,7 @@ func runAll(trackers []*tracker, step func(*tracker) error) string {
 		running.Go(func() {
 			if err := step(t); err != nil {
 				failed[i] = t.Name
-				t.report("failed: " + err.Error())
+				t.tell("failed: " + err.Error())
 			}
 		})
 	}
@@ -122,6 +109,14 @@ type tracker struct {
 	targetBMC
 	operation operation
 	report    func(line string)
+	// isRunning is true once all VMs have passed their checks.
+	isRunning bool
+	// findings are the lines of the checks, of which the first printedFindings have been printed.
+	findings        []string
+	printedFindings int
+	// accepted is all consent for this VM, of which agreed is the user's answers. unaccepted are the risks that lack it.
+	accepted, agreed consent
+	unaccepted       []risk.Risk
 	// before is the system as the checks have seen it, with its risks.
 	before resource
 	// hasReleasedServer is true if the risks are the command's own.
@@ -130,37 +125,6 @@ type tracker struct {
 	isUnchecked bool
 	// warnings have been printed.
 	warnings []string
-}
-
-// tryBriefly is for the checks, which are the first contact with the BMC.
-func (t *tracker) tryBriefly(ctx context.Context, check func(context.Context) error) error {
-	return cmdutil.Wait{Interval: pollInterval, FailFast: true, Report: t.report}.Retry(ctx, check)
-}
-
-func (t *tracker) readBefore(ctx context.Context) (err error) {
-	if t.before, err = t.readSystem(ctx); err != nil || t.before.Oem.KubeVirt.Risks != nil {
-		return err
-	}
-	t.hasReleasedServer = true
-	if err := t.access.Verify(ctx, t.client); err != nil { // a refusal must come before any other VM is changed
-		return err
-	}
-	t.before.Oem.KubeVirt.Risks, err = t.assessRisks(ctx, t.before)
-	return err
-}
-
-func (t *tracker) checkChange(ctx context.Context, c change, risks []risk.Risk) error {
-	if i := slices.IndexFunc(risks, func(r risk.Risk) bool { return r.ID == risk.ResetRefused }); i >= 0 {
-		return errors.New(text.Printable(risks[i].String()))
-	}
-	return t.tryBriefly(ctx, func(ctx context.Context) error {
-		remaining, err := t.operation.check(ctx, risks)
-		if err != nil {
-			return err
-		}
-		t.showRisks(remaining, c)
-		return t.checkConsent(remaining, c)
-	})
 }
 
 // perform runs the operation, and then prints the warnings that the system has gained.

@@ -19,9 +19,9 @@ import (
 
 // power sends the VMs a reset and prints progress until they are on or off. It changes nothing unless all their BMCs
 // answer.
-func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType, confirm confirmation) error {
+func (vms targets) power(ctx context.Context, out io.Writer, resetType redfish.ResetType, p permission) error {
 	return vms.apply(ctx, out, change{
-		verb: "change the power state of", action: resetActions[resetType], confirm: confirm,
+		verb: "change the power state of", action: resetActions[resetType], permission: p,
 		create: func(t *tracker) operation { return &resetOperation{tracker: t, resetType: resetType} },
 	})
 }

@@ -42,7 +42,8 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It changes nothing if that would break quorum or lose data (see --accept-risk). To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
+			"It asks first if that would break quorum or lose data. Without a terminal, it refuses (see --accept-risk).\n" +
+			"To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
@@ -65,11 +66,14 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 func (f *powerFlags) stops() bool { return f.action == "off" || f.action == "restart" }
 
 func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) error {
+	if f.stops() && f.namesWholePlane() && !f.all {
+		return cmdutil.UsageError(errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum"))
+	}
 	resetType := resetTypes[f.action].graceful
 	if f.force {
 		resetType = resetTypes[f.action].forced
 	}
-	return vms.power(ctx, out, resetType, f.confirmSelection)
+	return vms.power(ctx, out, resetType, permission{confirm: f.confirmSelection, ask: f.ask})
 }
 
 // confirmSelection requires --all where a selector may have matched more than the user meant. Only those who select
@@ -114,6 +118,7 @@ func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {
 	if err := f.parseArguments(cmd, args[1:]); err != nil {
 		return err
 	}
+	f.mayBeVM = f.mayBeVM && !f.all
 	return cmp.Or(f.validateAction(), f.validateFlags(cmd))
 }
 
@@ -121,8 +126,6 @@ func (f *powerFlags) validateAction() error {
 	switch {
 	case f.all && len(f.members) > 0:
 		return errors.New("--all and --member are mutually exclusive")
-	case f.stops() && f.plane != "" && !f.all && len(f.members) == 0:
-		return errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum")
 	case f.force && !f.stops():
 		return errors.New("--force applies only to off and restart")
 	case f.output != cmdutil.Text && f.action != "status":

@@ -51,7 +51,7 @@ func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
 	for _, selection := range []string{
 		"-l rack=a", "vm/prod-0 vm/prod-1", "vm/prod-0 vm/prod-1 vm/prod-2 vm/plain", "-l vcp-cluster=prod",
 	} {
-		require.Regexp(t, "prod-0: failed: .*no quorum.*use --accept-risk QuorumLoss", s.run(t, "power off --force --all "+selection))
+		require.Regexp(t, "prod-0, prod-1[^:]*: failed: .*no quorum.*use --accept-risk QuorumLoss", s.run(t, "power off --force --all "+selection))
 	}
 	require.Regexp(t, `3 VMs match rack=a \(plain, prod-0, prod-1\).*prod would lose quorum.*--accept-risk QuorumLoss`, s.run(t, "power restart -l rack=a"))
 
@@ -62,7 +62,7 @@ func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
 	require.Zero(t, s.writes.Load())
 
 	out := s.run(t, "power off --force --all "+whole)
-	require.Equal(t, 3, strings.Count(out, "warning: The control plane has no quorum without these members"))
+	require.Contains(t, out, "prod-0, prod-1, prod-2: warning: The control plane has no quorum without these members")
 	require.Equal(t, 3, strings.Count(out, ": Off\n"))
 }
 

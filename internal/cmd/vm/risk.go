@@ -2,12 +2,15 @@ package vm
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -68,13 +71,20 @@ func (r resource) hasRisk(id risk.ID) bool {
 	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
 }
 
-// checkConsent names all risks that lack it, and their flags, at once.
+// checkConsent sets t.unaccepted, and fails unless that is empty or the user can be asked.
 func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
+	t.unaccepted = slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return r.Consent == "" || t.accepted.covers(r.ID) })
+	canAsk := c.ask != nil && !c.dryRun
+	if len(t.unaccepted) == 0 || canAsk {
+		return nil
+	}
+	return t.refuse(c)
+}
+
+// refuse names all risks that lack consent, and their flags, at once.
+func (t *tracker) refuse(c change) error {
 	var sentences, flags []string
-	for _, r := range risks {
-		if r.Consent == "" || c.accepted.covers(r.ID) {
-			continue
-		}
+	for _, r := range t.unaccepted {
 		sentences = append(sentences, r.String())
 		if flag := c.flagFor(r.ID); !slices.Contains(flags, flag) {
 			flags = append(flags, flag)
@@ -83,9 +93,6 @@ func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 	if slices.Contains(flags, c.quorumFlag) { // even without that risk now: it may have come up by the next attempt
 		sentences = append(sentences, "For a whole control plane, "+c.quorumFlag+" also accepts the loss of quorum.")
 	}
-	if len(flags) == 0 {
-		return nil
-	}
 	remedy := "To go ahead anyway, use " + strings.Join(flags, " ")
 	if t.byPlane {
 		remedy += ", or select others with --member"
@@ -93,10 +100,38 @@ func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 	return errors.New(text.Printable(strings.Join(sentences, " ") + " " + remedy + "."))
 }
 
+// askForConsent shows the risks that lack it, and asks once for all. A yes covers each only for the VMs that have it now.
+func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) error {
+	var consents []string
+	var risks text.Groups
+	for _, t := range trackers {
+		for _, r := range t.unaccepted {
+			risks.Add(t.Name, r.String())
+			if !slices.Contains(consents, r.Consent) {
+				consents = append(consents, r.Consent)
+			}
+		}
+	}
+	answer, err := ask(ctx, strings.Join(risks.Lines(), "\n")+"\n"+text.Printable(strings.Join(consents, "? "))+"? [y/N] ")
+	if err != nil {
+		return fmt.Errorf("nothing was changed: %w", err)
+	}
+	if !strings.EqualFold(answer, "y") && !strings.EqualFold(answer, "yes") {
+		return errors.New("nothing was changed; the answer was not yes")
+	}
+	for _, t := range trackers {
+		for _, r := range t.unaccepted {
+			t.agreed = append(t.agreed, string(r.ID))
+			t.warnings = append(t.warnings, r.Message)
+		}
+	}
+	return nil
+}
+
 // showRisks prints those that need no consent, and those that have it.
 func (t *tracker) showRisks(risks []risk.Risk, c change) {
 	for _, r := range risks {
-		isAccepted := c.accepted.covers(r.ID)
+		isAccepted := t.accepted.covers(r.ID)
 		switch {
 		case r.Consent == "", isAccepted && c.dryRun:
 			t.warn(r.Message, r.Resolution)
@@ -112,5 +147,5 @@ func (t *tracker) warn(message, remedy string) {
 		return
 	}
 	t.warnings = append(t.warnings, message)
-	t.report("warning: " + text.Printable(strings.TrimSpace(message+" "+remedy)))
+	t.tell("warning: " + text.Printable(strings.TrimSpace(message+" "+remedy)))
 }

@@ -2,6 +2,7 @@ package vm
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -25,9 +26,24 @@ type target struct {
 
 type targets []*target
 
-// selectMembers returns the members of a control plane, or those of them in s.Members.
+// noPlaneError means that the user sees no control plane of that name.
+type noPlaneError struct{ error }
+
+func (e noPlaneError) Unwrap() error { return e.error }
+
+// selectPlane returns the members of a control plane, or those of them in s.Members.
+func selectPlane(ctx context.Context, c *cmdutil.Connection, finder *bmcaccess.Finder, s members.Selection) ([]bmcaccess.Target, error) {
+	if c.Client == nil {
+		return selectMemberSystems(ctx, finder, s)
+	}
+	return selectMembers(ctx, c.Client, s)
+}
+
 func selectMembers(ctx context.Context, c client.Reader, s members.Selection) (selected []bmcaccess.Target, err error) {
 	plane, err := s.ReadPlane(ctx, c)
+	if bmcaccess.IsUnavailable(err) {
+		return nil, noPlaneError{err}
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -52,10 +68,12 @@ func selectMembers(ctx context.Context, c client.Reader, s members.Selection) (s
 func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s members.Selection) ([]bmcaccess.Target, error) {
 	visible, size, err := finder.SelectMembers(ctx, s.Namespace, s.Name)
 	switch {
+	case errors.Is(err, bmcaccess.ErrNoNamespace): // a system ID has its own
+		return nil, noPlaneError{err}
 	case err != nil:
 		return nil, err
 	case len(visible) == 0:
-		return nil, fmt.Errorf("control plane %s in namespace %s: %w", s.Name, s.Namespace, bmcaccess.ErrNoSystem)
+		return nil, noPlaneError{fmt.Errorf("control plane %s in namespace %s: %w", s.Name, s.Namespace, bmcaccess.ErrNoSystem)}
 	case len(visible) < size && len(s.Members) == 0:
 		return nil, fmt.Errorf("this login sees only %d of the %d members of %s; name them with --member", len(visible), size, s.Name)
 	}

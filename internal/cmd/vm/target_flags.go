@@ -1,16 +1,12 @@
 package vm
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
@@ -18,7 +14,8 @@ import (
 )
 
 // selectionHelp ends the description of each command with [targetFlags].
-const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane; vm/NAME and --selector take any exposed VM.\n" +
+const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane, or else for a VM. NAMESPACE/NAME and system IDs work too.\n" +
+	"In scripts, write vm/NAME or vcp/NAME.\n" +
 	cmdutil.BMCHelp
 
 // targetFlags holds the flags of the commands that send Redfish requests to VMs.
@@ -27,10 +24,14 @@ type targetFlags struct {
 	bmc      cmdutil.BMCFlags
 	timeout  time.Duration
 	accepted consent
+	// ask is nil unless the command runs on a terminal.
+	ask cmdutil.Asker
 	// Either plane is set, perhaps with members, or vms is.
 	plane   string
 	members []string
-	vms     bmcaccess.Selection
+	vms     cmdutil.VMArguments
+	// mayBeVM is true if plane is the name of a VM unless there is such a control plane.
+	mayBeVM bool
 }
 
 func (f *targetFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
@@ -40,7 +41,7 @@ func (f *targetFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
 	f.bmc.AddTo(cmd)
 	f.accepted.addTo(cmd)
 	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "`TIME` to wait for all VMs")
-	cmd.ValidArgsFunction = f.factory.Complete(cmdutil.ControlPlanes, cmdutil.VMs.WithPrefix("vm/"))
+	cmd.ValidArgsFunction = f.bmc.CompleteVMs(f.factory, cmdutil.ControlPlanes)
 }
 
 func (f *targetFlags) validate(cmd *cobra.Command, args []string) error {
@@ -51,16 +52,21 @@ func (f *targetFlags) validate(cmd *cobra.Command, args []string) error {
 }
 
 func (f *targetFlags) parseArguments(cmd *cobra.Command, args []string) (err error) {
-	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil || f.vms.IsSet() {
+	if args, err = cmdutil.TakeNamespace(cmd, args); err != nil {
 		return err
 	}
-	if len(args) != 1 || args[0] == "" {
-		return errors.New(cmd.Name() + " requires the name of one control plane, vm/NAME or --selector")
+	mayBePlane := len(args) == 1 && !cmdutil.VMType.IsTypeOf(args[0]) && !cmd.Flags().Changed("selector")
+	if mayBePlane && args[0] != "" {
+		if f.plane, err = cmdutil.ControlPlaneType.Name(args[0]); err != nil {
+			return fmt.Errorf("%w, or vm/NAME", err)
+		}
+		f.mayBeVM = f.plane == args[0] && !cmd.Flags().Changed("member")
+		return nil
 	}
-	if f.plane, err = cmdutil.ControlPlaneType.Name(args[0]); err != nil {
-		return fmt.Errorf("%w, or vm/NAME", err)
+	if f.vms, err = cmdutil.ParseVMs(cmd, args); err == nil && !f.vms.IsSet() {
+		return errors.New(cmd.Name() + " requires the name of one control plane, the names of VMs, or --selector")
 	}
-	return nil
+	return err
 }
 
 func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
@@ -83,6 +89,7 @@ func (f *targetFlags) namesWholePlane() bool { return f.plane != "" && len(f.mem
 func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection, targets) error) *cobra.Command {
 	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
+			f.ask = f.factory.AskerOf(cmd)
 			vms, err := f.read(ctx, cmd, c)
 			if err != nil {
 				return err
@@ -97,7 +104,10 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	if err != nil {
 		return nil, err
 	}
-	selected, err := f.selectVMs(ctx, c, finder)
+	selected, err := f.selectVMs(ctx, cmd, c, finder)
+	if c.Client == nil {
+		err = cmdutil.ExplainTLSError(err)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -108,39 +118,20 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return vms, err
 }
 
-func (f *targetFlags) selectVMs(ctx context.Context, c *cmdutil.Connection, finder *bmcaccess.Finder) (selected []bmcaccess.Target, err error) {
-	ofPlane := members.Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members}
-	switch {
-	case f.vms.IsSet():
-		selected, err = finder.Require(ctx, f.vms, c.Namespace)
-	case c.Client == nil:
-		selected, err = selectMemberSystems(ctx, finder, ofPlane)
-	default:
-		selected, err = selectMembers(ctx, c.Client, ofPlane)
+// selectVMs clears f.plane if it turns out to be the name of a VM.
+func (f *targetFlags) selectVMs(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, finder *bmcaccess.Finder) ([]bmcaccess.Target, error) {
+	if f.vms.IsSet() {
+		return f.vms.Select(ctx, cmd, c, finder)
 	}
-	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || errors.Is(err, bmcaccess.ErrNoSystem)
-	if isAbsent || errors.Is(err, bmcaccess.ErrNoNamespace) {
-		return nil, cmp.Or(f.suggestVM(ctx, finder, c.Namespace), err)
+	selected, err := selectPlane(ctx, c, finder, members.Selection{Namespace: c.Namespace, Name: f.plane, Members: f.members})
+	if !f.mayBeVM || !errors.As(err, new(noPlaneError)) {
+		return selected, err
 	}
-	if c.Client == nil {
-		err = cmdutil.ExplainTLSError(err)
+	asVM := cmdutil.BareVMNames(f.plane)
+	selected, vmErr := asVM.Select(ctx, cmd, c, finder)
+	if bmcaccess.IsUnavailable(vmErr) && !errors.Is(vmErr, bmcaccess.ErrNoNamespace) {
+		return nil, fmt.Errorf("%s is no VM that you may see, and no control plane: %w", f.plane, err)
 	}
-	return selected, err
-}
-
-// suggestVM returns an error with the right argument if the user gave a system ID, or a VM's name for a control plane's.
-func (f *targetFlags) suggestVM(ctx context.Context, finder *bmcaccess.Finder, namespace string) error {
-	exists := func(namespace, name string) bool {
-		_, err := finder.Select(ctx, bmcaccess.Selection{Names: []string{name}}, namespace)
-		return err == nil
-	}
-	if f.plane != "" && exists(namespace, f.plane) {
-		return fmt.Errorf("%s is a VM, not a control plane; write vm/%[1]s", f.plane)
-	}
-	for _, id := range append([]string{f.plane}, f.vms.Names...) {
-		if namespace, vm, ok := strings.Cut(id, "."); ok && exists(namespace, vm) {
-			return fmt.Errorf("%s is a system ID; write vm/%s -n %s", id, vm, namespace)
-		}
-	}
-	return nil
+	f.plane, f.vms = "", asVM
+	return selected, vmErr
 }

@@ -54,8 +54,6 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.addPlainVM(t, "plain", exposed)
 	s.iso = iso.File(t, "agent(1).iso", "GUEST-CONTENT live")
-	require.Contains(t, s.boot(t, "plain"), "not a control plane; write vm/plain")
-	require.Contains(t, s.boot(t, "default.plain"), "a system ID; write vm/plain -n default")
 	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started with the image\n", s.boot(t, "vm/plain"))
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))

@@ -15,7 +15,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -27,7 +26,7 @@ const (
 type uiFlags struct {
 	factory   cmdutil.Factory
 	bmc       cmdutil.BMCFlags
-	vms       bmcaccess.Selection
+	vms       cmdutil.VMArguments
 	port      uint16
 	noBrowser bool
 }
@@ -43,7 +42,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Example:           cmdutil.Example("ui", "ui vm/vm-1 -n cp1", "ui --no-browser --port 9000"),
 		SuggestFor:        []string{"vnc", "web", "dashboard", "open"},
 		Args:              f.validate,
-		ValidArgsFunction: cmdutil.OnlyFirst(factory.Complete(cmdutil.VMs.WithPrefix("vm/"))),
+		ValidArgsFunction: cmdutil.OnlyFirst(f.bmc.CompleteVMs(factory)),
 	}
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
 	f.bmc.AddTo(cmd)
@@ -54,16 +53,12 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}})
 }
 
-func (f *uiFlags) validate(cmd *cobra.Command, args []string) error {
+func (f *uiFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	if len(args) > 1 {
 		return errors.New("ui takes at most one vm/NAME")
 	}
-	if len(args) == 1 {
-		name, err := cmdutil.VMType.Name(args[0])
-		if err != nil {
-			return err
-		}
-		f.vms.Names = []string{name}
+	if f.vms, err = cmdutil.ParseVMs(cmd, args); err != nil {
+		return err
 	}
 	return f.bmc.ValidateWithEnvironment(f.factory, cmd)
 }
@@ -99,7 +94,7 @@ func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 		client, err := finder.Connect(ctx)
 		return client, ui.Path, err
 	}
-	targets, err := finder.Require(ctx, f.vms, c.Namespace)
+	targets, err := f.vms.Select(ctx, cmd, c, finder)
 	if err != nil {
 		return nil, "", err
 	}

@@ -58,7 +58,7 @@ func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
 	if isAllGiven || f.reader == nil {
 		return f.direct(f.Service), nil
 	}
-	_, err := f.findServer(ctx)
+	err := f.FindServer(ctx)
 	switch {
 	case f.Service != "" && key.borrowed:
 		return f.provenRoute(ctx)
@@ -67,7 +67,7 @@ func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
 	case key.member != "":
 		return f.memberRoute(ctx, key.member)
 	case err != nil:
-		return route{}, fmt.Errorf("found no server: %w; or give its URL with --bmc-url", err)
+		return route{}, fmt.Errorf("%w; or give its URL with --bmc-url", err)
 	}
 	r, err := firstToAnswer(ctx, f.serverRoutes())
 	if err != nil {

@@ -3,6 +3,7 @@ package bmcaccess
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -50,6 +51,12 @@ func (s Selection) IsSet() bool { return len(s.Names) > 0 || s.Labels != nil }
 
 func (s Selection) sortedNames() []string {
 	return slices.Compact(slices.Sorted(slices.Values(s.Names)))
+}
+
+// IsUnavailable reports whether err says that an object cannot be selected, as opposed to a request that has failed.
+func IsUnavailable(err error) bool {
+	isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) || errors.Is(err, ErrNoSystem)
+	return isAbsent || apierrors.IsForbidden(err) || errors.Is(err, ErrNoNamespace)
 }
 
 // Require is [Finder.Select] for a command that needs at least one VM.

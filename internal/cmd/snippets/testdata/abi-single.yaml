@@ -1,8 +1,8 @@
-# install-config.yaml; add pullSecret and sshKey.
+# install-config.yaml
 apiVersion: v1
 metadata:
   name: "prod"
-# Add baseDomain.
+# Add baseDomain, or set spec.cluster.domain.
 # Add networking, or set spec.cluster.machineNetworks.
 controlPlane:
   name: master
@@ -14,6 +14,8 @@ compute:
     architecture: "arm64"
 platform:
   none: {}
+# Add pullSecret, or use --pull-secret.
+# Add sshKey, or use --ssh-key.
 ---
 # agent-config.yaml
 apiVersion: v1beta1

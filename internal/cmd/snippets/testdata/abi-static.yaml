@@ -1,4 +1,4 @@
-# install-config.yaml; add pullSecret and sshKey.
+# install-config.yaml
 apiVersion: v1
 metadata:
   name: "east"
@@ -24,6 +24,8 @@ compute:
     architecture: "amd64"
 platform:
   none: {}
+# Add pullSecret, or use --pull-secret.
+# Add sshKey, or use --ssh-key.
 ---
 # agent-config.yaml
 apiVersion: v1beta1
@@ -31,6 +33,7 @@ kind: AgentConfig
 metadata:
   name: "east"
 rendezvousIP: "192.0.2.20"
+# Hosts without DHCP use public NTP servers. If they cannot reach those, list yours in additionalNTPSources.
 hosts:
   - hostname: "prod-0"
     role: master

@@ -1,4 +1,4 @@
-# install-config.yaml; add pullSecret and sshKey.
+# install-config.yaml
 apiVersion: v1
 metadata:
   name: "east"
@@ -51,6 +51,8 @@ platform:
           username: "prod-2"
           password: "example: #prod-2"
           disableCertificateVerification: false
+# Add pullSecret, or use --pull-secret.
+# Add sshKey, or use --ssh-key.
 ---
 # agent-config.yaml
 apiVersion: v1beta1

@@ -1,4 +1,4 @@
-# install-config.yaml; add pullSecret and sshKey.
+# install-config.yaml
 # The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.
 apiVersion: v1
 metadata:
@@ -52,3 +52,5 @@ platform:
           username: "prod-2"
           password: "example: #prod-2"
           disableCertificateVerification: false
+# Add pullSecret, or use --pull-secret.
+# Add sshKey, or use --ssh-key.

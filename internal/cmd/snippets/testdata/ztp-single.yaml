@@ -1,4 +1,3 @@
-# Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.
 apiVersion: siteconfig.open-cluster-management.io/v1alpha1
 kind: ClusterInstance
 metadata:
@@ -6,7 +5,10 @@ metadata:
   namespace: "hosts"
 spec:
   clusterName: "prod"
-  # Add baseDomain.
+  # Add baseDomain, or set spec.cluster.domain.
+  # Add clusterImageSetNameRef, or use --image-set.
+  # Add pullSecretRef, or use --pull-secret.
+  # Add sshPublicKey, or use --ssh-key.
   # Add machineNetwork, or set spec.cluster.machineNetworks.
   cpuArchitecture: aarch64
   clusterType: SNO

@@ -1,4 +1,3 @@
-# Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.
 apiVersion: siteconfig.open-cluster-management.io/v1alpha1
 kind: ClusterInstance
 metadata:
@@ -7,6 +6,9 @@ metadata:
 spec:
   clusterName: "east"
   baseDomain: "example.com"
+  # Add clusterImageSetNameRef, or use --image-set.
+  # Add pullSecretRef, or use --pull-secret.
+  # Add sshPublicKey, or use --ssh-key.
   machineNetwork:
     - cidr: "192.0.2.0/24"
     - cidr: "2001:db8::/64"
@@ -17,6 +19,7 @@ spec:
   serviceNetwork:
     - cidr: "172.30.0.0/16"
     - cidr: "fd02::/112"
+  # Hosts without DHCP use public NTP servers. If they cannot reach those, list yours in additionalNTPSources.
   clusterType: SNO
   templateRefs:
     - {name: ai-cluster-templates-v1, namespace: open-cluster-management}

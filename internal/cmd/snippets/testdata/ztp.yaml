@@ -1,4 +1,3 @@
-# Add clusterImageSetNameRef, pullSecretRef and sshPublicKey to spec.
 apiVersion: siteconfig.open-cluster-management.io/v1alpha1
 kind: ClusterInstance
 metadata:
@@ -7,6 +6,9 @@ metadata:
 spec:
   clusterName: "east"
   baseDomain: "example.com"
+  # Add clusterImageSetNameRef, or use --image-set.
+  # Add pullSecretRef, or use --pull-secret.
+  # Add sshPublicKey, or use --ssh-key.
   # Add machineNetwork, or set spec.cluster.machineNetworks.
   clusterType: HighlyAvailable
   platformType: BareMetal

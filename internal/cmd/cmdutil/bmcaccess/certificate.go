@@ -1,0 +1,53 @@
+package bmcaccess
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+)
+
+// ErrNoServer means that the caller sees no installation that it can trust.
+var ErrNoServer = errors.New("found no server")
+
+// FindServer returns [ErrNoServer] with its cause, or nil. It does not connect to the server.
+func (f *Finder) FindServer(ctx context.Context) error {
+	if _, err := f.findServer(ctx); err != nil {
+		return fmt.Errorf("%w: %w", ErrNoServer, err)
+	}
+	return nil
+}
+
+// Certificate returns the one that the installation serves.
+func (f *Finder) Certificate(ctx context.Context) (*x509.Certificate, error) {
+	if err := f.FindServer(ctx); err != nil {
+		return nil, err
+	}
+	if f.server.certificate == nil {
+		return nil, fmt.Errorf("cannot read the certificate of the server in namespace %s", f.server.Namespace)
+	}
+	return f.server.certificate, nil
+}
+
+// SelfSignedCertificate returns the installation's certificate if a client of service can keep it as its CA. One from
+// an issuer does not qualify, because it is replaced whenever it is renewed.
+func (f *Finder) SelfSignedCertificate(ctx context.Context, service bmc.Service) (*x509.Certificate, error) {
+	c, err := f.Certificate(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range f.server.externalEntries() {
+		if e.Host == service.Hostname() && !e.ShowsServerCertificate() {
+			return nil, fmt.Errorf("%s ends TLS with a certificate of its own", e)
+		}
+	}
+	if c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) != nil {
+		return nil, fmt.Errorf("the server's certificate is from the issuer %s", c.Issuer)
+	}
+	if c.VerifyHostname(service.Hostname()) != nil {
+		return nil, fmt.Errorf("the server's certificate is not valid for %s", service.Hostname())
+	}
+	return c, nil
+}

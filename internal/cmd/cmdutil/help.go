@@ -1,0 +1,48 @@
+package cmdutil
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+)
+
+// connectionFlags say how to reach the cluster or the server. Most users need none of them.
+var connectionFlags = []string{"kubeconfig", "context", "as", "as-group", "verbose", "server-namespace", "client-cert", "client-key"}
+
+// bmcConnectionFlags count as connection flags only beside --token-file, because snippets has flags of the same names
+// that go into its output.
+var bmcConnectionFlags = []string{
+	"bmc-url", "ca-file", "insecure", "username", "password-file", "token-file", "uploadproxy-url", "uploadproxy-ca-file",
+}
+
+// SetUsage makes the help of root's commands list their connection flags apart. The root's own help omits its flags,
+// which are those of serve.
+func SetUsage(root *cobra.Command) {
+	printUsage := root.UsageFunc()
+	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		apart := pflag.NewFlagSet("", pflag.ContinueOnError)
+		cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+			isServeFlag := cmd == root && flag.Name != "help" && flag.Name != "version"
+			if !flag.Hidden && (isServeFlag || isConnectionFlag(cmd, flag.Name)) {
+				apart.AddFlag(flag)
+			}
+		})
+		setHidden(apart, true)
+		err := printUsage(cmd)
+		setHidden(apart, false)
+		if cmd != root && apart.HasFlags() {
+			cmd.Print("\nConnection flags:\n", apart.FlagUsages())
+		}
+		return err
+	})
+}
+
+func isConnectionFlag(cmd *cobra.Command, name string) bool {
+	usesBMC := cmd.Flags().Lookup("token-file") != nil
+	return slices.Contains(connectionFlags, name) || usesBMC && slices.Contains(bmcConnectionFlags, name)
+}
+
+func setHidden(flags *pflag.FlagSet, hidden bool) {
+	flags.VisitAll(func(flag *pflag.Flag) { flag.Hidden = hidden })
+}

@@ -1,0 +1,137 @@
+package snippets
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+)
+
+// maxFileBytes is far above the size of any snippet.
+const maxFileBytes = 16 << 20
+
+// file is all documents of one name.
+type file struct {
+	name      string
+	documents []document
+}
+
+// files groups the documents, in the order in which each name first appears.
+func (s *snippet) files() (files []file, err error) {
+	for _, d := range s.documents() {
+		if d.file == "" {
+			return nil, fmt.Errorf("--dir: for these VMs, %s prints only entries to add to the cluster's configuration; leave out --dir", s.Options.Kind)
+		}
+		i := slices.IndexFunc(files, func(f file) bool { return f.name == d.file })
+		if i < 0 {
+			i = len(files)
+			files = append(files, file{name: d.file})
+		}
+		files[i].documents = append(files[i].documents, d)
+	}
+	return files, nil
+}
+
+// writeDirectory writes the snippet as files that only the user can read, and reports each change. It changes nothing if
+// it would have to replace a file that it did not write, or that has been edited since.
+func (s *snippet) writeDirectory(dir string, report func(change string)) error {
+	files, err := s.files()
+	if err != nil {
+		return err
+	}
+	contents := map[string]string{}
+	for _, f := range files {
+		path := filepath.Join(dir, f.name)
+		if err := checkReplaceable(path); err != nil {
+			return fmt.Errorf("--dir: %w; nothing was written", err)
+		}
+		if contents[f.name], err = encodeDocuments(f.documents); err != nil {
+			return err
+		}
+	}
+	for _, f := range files {
+		path := filepath.Join(dir, f.name)
+		if err := writePrivate(path, checksumLine(contents[f.name])+contents[f.name]); err != nil {
+			return fmt.Errorf("--dir: %w", err)
+		}
+		report("wrote " + path)
+		if missing := missingFields(f.documents); len(missing) > 0 {
+			s.Warn(path + " is incomplete: " + strings.Join(missing, " "))
+		}
+	}
+	if !s.For("abi", "ipi") || !s.NewCluster() {
+		return nil
+	}
+	return s.checkInstallationDirectory(dir, contents, report)
+}
+
+// checkInstallationDirectory deals with what openshift-install would read besides the files just written.
+func (s *snippet) checkInstallationDirectory(dir string, written map[string]string, report func(string)) error {
+	if _, err := os.Stat(filepath.Join(dir, ".openshift_install_state.json")); err == nil {
+		s.Warn("openshift-install has already run in " + dir + ", and would use that run's certificates again; install from a new directory")
+	}
+	for _, name := range []string{etcdMachineConfigPath, bmcCAPath} {
+		path := filepath.Join(dir, name)
+		if _, isCurrent := written[name]; isCurrent || !isGenerated(path) {
+			continue
+		}
+		if err := os.Remove(path); err != nil {
+			return fmt.Errorf("--dir: %w", err)
+		}
+		report("removed " + path + ", which is no longer needed")
+	}
+	return nil
+}
+
+func checkReplaceable(path string) error {
+	_, err := os.Lstat(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
+		return err
+	case !isGenerated(path):
+		return fmt.Errorf("%s has been edited, or was not written by snippets; move it away, or choose another directory", path)
+	default:
+		return nil
+	}
+}
+
+// isGenerated reports whether path is a regular file that is exactly as [snippet.writeDirectory] has left it.
+func isGenerated(path string) bool {
+	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	content, err := inputfile.ReadFile(path, maxFileBytes)
+	_, body, _ := bytes.Cut(content, []byte("\n"))
+	return err == nil && string(content) == checksumLine(string(body))+string(body)
+}
+
+// checksumLine begins each file. Later releases must recognize it, or they would refuse to update the file.
+func checksumLine(body string) string {
+	return fmt.Sprintf("# Written by kubevirt-redfish snippets, which replaces this file only if it is unedited: %x\n", sha256.Sum256([]byte(body)))
+}
+
+// writePrivate renames a complete file into place, so that the passwords are never in one that others can read.
+func writePrivate(path, content string) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		return err
+	}
+	temporary, err := os.CreateTemp(filepath.Dir(path), ".snippets-*") // mode 0600
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.Remove(temporary.Name()) }() // it is gone after the rename
+	_, err = temporary.WriteString(content)
+	if err := errors.Join(err, temporary.Close()); err != nil {
+		return err
+	}
+	return os.Rename(temporary.Name(), path)
+}

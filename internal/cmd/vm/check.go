@@ -1,0 +1,110 @@
+package vm
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log"
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// checkAll fails unless the change may be sent to every VM. If nothing but consent is lacking, it asks for that where it
+// can. It then checks again, because the VMs may have changed while the user thought about it.
+func checkAll(ctx context.Context, trackers []*tracker, c change, lines *log.Logger) error {
+	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
+		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
+			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
+		}
+	}
+	for {
+		failed, err := checkOnce(ctx, trackers, c)
+		if err != nil {
+			return err
+		}
+		printFindings(trackers, lines)
+		if failed != "" {
+			return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
+		}
+		if !slices.ContainsFunc(trackers, func(t *tracker) bool { return len(t.unaccepted) > 0 }) {
+			return nil
+		}
+		if err := askForConsent(ctx, trackers, c.ask); err != nil {
+			return err
+		}
+	}
+}
+
+// checkOnce reads all systems before it judges any, because some risks come only from acting on several.
+func checkOnce(ctx context.Context, trackers []*tracker, c change) (failed string, err error) {
+	failed = runAll(trackers, func(t *tracker) error { return t.tryBriefly(ctx, t.readBefore) })
+	if failed != "" {
+		return failed, nil
+	}
+	if c.confirm != nil {
+		if c.accepted, err = c.confirm(c.action, trackers); err != nil {
+			return "", err
+		}
+	}
+	return runAll(trackers, func(t *tracker) error {
+		t.accepted = slices.Concat(c.accepted, t.agreed)
+		return t.checkChange(ctx, c, t.risksOf(c.action, trackers))
+	}), nil
+}
+
+// tryBriefly is for the checks, which are the first contact with the BMC.
+func (t *tracker) tryBriefly(ctx context.Context, check func(context.Context) error) error {
+	return cmdutil.Wait{Interval: pollInterval, FailFast: true, Report: t.report}.Retry(ctx, check)
+}
+
+func (t *tracker) readBefore(ctx context.Context) (err error) {
+	if t.before, err = t.readSystem(ctx); err != nil || t.before.Oem.KubeVirt.Risks != nil {
+		return err
+	}
+	t.hasReleasedServer = true
+	if err := t.access.Verify(ctx, t.client); err != nil { // a refusal must come before any other VM is changed
+		return err
+	}
+	t.before.Oem.KubeVirt.Risks, err = t.assessRisks(ctx, t.before)
+	return err
+}
+
+func (t *tracker) checkChange(ctx context.Context, c change, risks []risk.Risk) error {
+	if i := slices.IndexFunc(risks, func(r risk.Risk) bool { return r.ID == risk.ResetRefused }); i >= 0 {
+		return errors.New(text.Printable(risks[i].String()))
+	}
+	return t.tryBriefly(ctx, func(ctx context.Context) error {
+		remaining, err := t.operation.check(ctx, risks)
+		if err != nil {
+			return err
+		}
+		t.showRisks(remaining, c)
+		return t.checkConsent(remaining, c)
+	})
+}
+
+// tell prints a warning or a result. During the checks it waits for the other VMs, which often have the same.
+func (t *tracker) tell(line string) {
+	if t.isRunning {
+		t.report(line)
+	} else if !slices.Contains(t.findings, line) {
+		t.findings = append(t.findings, line)
+	}
+}
+
+// printFindings prints those that are new.
+func printFindings(trackers []*tracker, lines *log.Logger) {
+	var findings text.Groups
+	for _, t := range trackers {
+		for _, line := range t.findings[t.printedFindings:] {
+			findings.Add(t.Name, line)
+		}
+		t.printedFindings = len(t.findings)
+	}
+	for _, line := range findings.Lines() {
+		lines.Print(line)
+	}
+}
