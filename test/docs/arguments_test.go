@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
@@ -115,6 +116,8 @@ func enterReadersDirectory(t *testing.T) {
 	files := map[string][]string{
 		string(certificate): {"bmc.crt", "ca.crt"},
 		"example":           {"token", "password"},
+		fixture.PullSecret:  {"pull-secret.json"},
+		fixture.SSHKey:      {"id_ed25519.pub", ".ssh/id_ed25519.pub"},
 		exampleKubeconfig:   {"kubeconfig", "auth/kubeconfig", "prod/auth/kubeconfig"},
 
 		readFile(t, "manifests/examples/minimal.yaml"): {"prod.yaml"},

@@ -16,17 +16,25 @@ func TestGuidesLeadFromTheChartToAConnectedAndEjectedCluster(t *testing.T) {
 			require.Contains(t, install, "(openshift.md#finish-the-installation)")
 			steps := readSection(t, common, "Install the chart") + readSection(t, common, "Create the members") +
 				install + readSection(t, common, "Finish the installation")
-			commands := findAll(`(?m)^ *(?:helm|kubevirt-redfish) (install|preflight|snippets|connect|eject) `, strings.Join(codeBlocks(steps, "sh"), ""))
-			require.Equal(t, []string{"install", "preflight", "snippets", "connect", "eject"}, commands)
+			commands := findAll(`(?m)^ *(?:helm|kubevirt-redfish) (upgrade|preflight|snippets|connect|eject) `, strings.Join(codeBlocks(steps, "sh"), ""))
+			require.Equal(t, []string{"upgrade", "preflight", "snippets", "connect", "eject"}, commands)
 		})
 	}
+}
+
+func TestMembersAreInTheAgentsISOAfterTenCommands(t *testing.T) {
+	prepare, _, _ := strings.Cut(readFile(t, "docs/installers/openshift.md"), "\n## Finish the installation")
+	script := strings.Join(codeBlocks(prepare+readSection(t, "docs/installers/agent.md", "Install"), "sh"), "")
+	before, _, found := strings.Cut(strings.ReplaceAll(script, "\\\n", ""), "kubevirt-redfish boot ")
+	require.True(t, found)
+	require.LessOrEqual(t, strings.Count(before, "\n")+1, 10, before)
 }
 
 // Nothing of ours fails without these steps, so only the manual can tell users about them.
 func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
 	for name, c := range map[string]struct{ page, section, want string }{
 		"a stopped member is started again":  {"docs/guides/recover-member.md", "Replace a member", "`online: false`"},
-		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "apply the output of `snippets` again"},
+		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "`snippets --secrets-only`"},
 		"subscriptions need another login":   {"docs/installers/metal3.md", "Problems", "`BMCEventSubscription`"},
 		"an added host is used by a Machine": {"docs/installers/openshift.md", "Add or replace a member", "kind: Machine\n"},
 	} {

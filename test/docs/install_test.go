@@ -19,7 +19,8 @@ func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 		script := strings.Join(slices.Concat(codeBlocks(page, "sh"), codeBlocks(page, "console")), "")
 		for _, command := range findAll(`(helm (?:install|upgrade .*--install).*)`, strings.ReplaceAll(script, "\\\n", "")) {
 			checked = append(checked, name)
-			limitedByFile := strings.Contains(command, "-f values.yaml") && hasLimitingValues(page)
+			startsTheFile := strings.Contains(page, "# values.yaml\nimage:") && name != "docs/guides/upgrade.md"
+			limitedByFile := strings.Contains(command, "-f values.yaml") && (!startsTheFile || hasLimitingValues(page))
 			restored := strings.Contains(command, "-f backup/values.yaml")
 			if !limitedByFile && !restored && !limitingFlag.MatchString(command) {
 				t.Errorf("%s installs a controller for all namespaces: %s", name, command)
@@ -34,15 +35,26 @@ func TestTheFirstValuesFileKeepsTheControllerLimited(t *testing.T) {
 	require.True(t, hasLimitingValues(readSection(t, "docs/guides/install.md", "Deploy")))
 }
 
+func TestREADMEAndGuidesStartFromTheSameValues(t *testing.T) {
+	want := codeBlocks(readSection(t, "docs/guides/install.md", "Deploy"), "yaml")[0]
+	require.Equal(t, want, codeBlocks(readSection(t, "README.md", "Install"), "yaml")[0])
+	onOpenShift := codeBlocks(readSection(t, "docs/installers/openshift.md", "Install the chart"), "yaml")[0]
+	require.Contains(t, strings.Replace(onOpenShift, "openshift-cnv", "kubevirt", 1), want)
+}
+
 func hasLimitingValues(text string) bool {
-	return slices.ContainsFunc(codeBlocks(text, "yaml"), func(block string) bool {
+	return slices.ContainsFunc(findAll("(?s)(# values.yaml\n.*?)(?:```|EOF)", text), func(block string) bool {
 		var values struct {
-			Controller struct {
+			ManagedNamespaces []string
+			Controller        struct {
 				Enabled    bool
 				Namespaces []string
 			}
 		}
 		values.Controller.Enabled = true
-		return yaml.Unmarshal([]byte(block), &values) == nil && (!values.Controller.Enabled || len(values.Controller.Namespaces) > 0)
+		if yaml.Unmarshal([]byte(block), &values) != nil {
+			return false
+		}
+		return !values.Controller.Enabled || len(values.Controller.Namespaces)+len(values.ManagedNamespaces) > 0
 	})
 }

@@ -17,8 +17,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
-const noHelmRelease = "the simulator has no Helm release"
-
 // followSimulatedGuides gives each guide its own simulator, so that one can be skipped for a missing tool.
 func followSimulatedGuides(t *testing.T) {
 	for page, follow := range map[string]func(guideReader, *testing.T, tutorial.Guide){
@@ -38,6 +36,7 @@ func followSimulatedGuides(t *testing.T) {
 func (r guideReader) installFromISO(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl", "jq")
 	r.write(t, "installer.iso", iso.Image("GUEST-CONTENT installer after=2s then=reboot"))
+	r.write(t, "rescue.iso", iso.Image("GUEST-CONTENT live"))
 	g.Watch = []string{" console "}
 	g.Before = map[string]func(){
 		" eject ":      func() { r.awaitSystem(t, "vm-1", `all(.Oem.KubeVirt.Risks[]; .Id != "InstallerNeedsImage")`) },
@@ -48,7 +47,9 @@ func (r guideReader) installFromISO(t *testing.T, g tutorial.Guide) {
 
 func (r guideReader) powerAndFence(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl")
-	g.Skip = map[string]string{"helm ": noHelmRelease, "fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker"}
+	credentials := codeBlocks(readSection(t, "docs/guides/users.md", "Give a VM its own password"), "sh")[0]
+	g.Before = map[string]func(){"RerunOnFailure": func() { r.terminal.Run(t, tutorial.Step{Script: credentials, Output: "..."}) }}
+	g.Skip = map[string]string{"fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker"}
 	r.terminal.Follow(t, g)
 	// This is what the agent reads, with the guide's new login.
 	r.await(t, `curl -sk -u "vm-1:$BMC_PASSWORD" "$SERVER/redfish/v1/Systems/cp1.vm-1" | grep '"PowerState":"On"'`)
@@ -56,7 +57,6 @@ func (r guideReader) powerAndFence(t *testing.T, g tutorial.Guide) {
 
 func (r guideReader) useWebUI(t *testing.T, g tutorial.Guide) {
 	r.terminal.Run(t, tutorial.Step{Script: "kubevirt-redfish power on vm/vm-1 -n cp1\n", Output: "..."})
-	g.Skip = map[string]string{"helm ": noHelmRelease}
 	g.Watch = []string{"kubevirt-redfish ui", " console "}
 	g.Ignore = regexp.MustCompile(`:\d+/login/#\w+`)
 	r.terminal.Follow(t, g)

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,22 +12,20 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// installCommand matches the helm install of a page, with its continuation lines.
-var installCommand = regexp.MustCompile(`(?m)^ *helm install (.*\\\n)*.*`)
+var installCommand = regexp.MustCompile(`(?m)^helm upgrade --install .*`)
 
 func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 	prepareForGuides(t)
 	for name, text := range map[string]string{
-		"README":      readGuide(t, "../../README.md"),
-		"tutorial":    readGuide(t, "../tutorials/install-a-vm.md"),
-		"OpenShift":   readGuide(t, "openshift.md"),
-		"IPI and ZTP": withFlagsForIronic(t, readGuide(t, "openshift.md")),
+		"README":    readGuide(t, "../../README.md"),
+		"tutorial":  readGuide(t, "../tutorials/install-a-vm.md"),
+		"OpenShift": readGuide(t, "openshift.md"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newReader(t)
 			kubectl(t, "create", "namespace", guideNamespace)
-			install := strings.ReplaceAll(installCommand.FindString(text), "{demo}", "{"+guideNamespace+"}")
-			r.run(t, install)
+			r.saveValues(t, text)
+			r.run(t, installCommand.FindString(text))
 			startPods(t)
 			r.run(t, "kubectl apply -f - <<'END'\n"+codeBlocks(readGuide(t, "metal3.md"), "yaml")[0]+"END")
 			require.Empty(t, installationProblems(t))

@@ -6,7 +6,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -33,20 +32,18 @@ func (r *reader) standIn(t *testing.T, command string) {
 		r.run(t, waitForInstallation) // the serial console log shows it, with the ISO inserted and no target connected
 		r.startTarget(t, "prod/auth/kubeconfig")
 	case "openshift-install create manifests --dir prod":
-		require.Equal(t, []string{"install-config.yaml"}, r.saveSnippets(t))
+		require.Contains(t, r.read(t, "prod/install-config.yaml"), "pullSecret: ")
 	case "openshift-install create cluster --dir prod":
 		r.createCluster(t)
 		r.startTarget(t, "prod/auth/kubeconfig")
-	case "oc apply -f prod.yaml":
+	case "oc apply -f prod/secrets.yaml -f prod/clusterinstance.yaml":
 		r.applyClusterInstance(t)
 	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=prod/auth":
 		r.startTarget(t, "prod/auth/kubeconfig")
-	case "oc adm node-image create":
-		require.Contains(t, r.read(t, "nodes-config.yaml"), `hostname: "vm-1"`)
-	case "oc apply -f host.yaml":
-		require.Regexp(t, `kind: BareMetalHost\nmetadata:\n  name: "prod-0"\n  namespace: "openshift-machine-api"`, r.read(t, "host.yaml"))
-	case "oc apply -f hosts.yaml":
-		require.Contains(t, r.read(t, "hosts.yaml"), `infraenvs.agent-install.openshift.io: "workers"`)
+	case "oc adm node-image create --dir workers":
+		require.Regexp(t, `(?s)hostname: "vm-1".*"192.0.2.30"`, r.read(t, "workers/nodes-config.yaml"))
+	case "oc apply -f hosts":
+		require.Contains(t, r.read(t, "hosts/baremetalhosts.yaml"), `infraenvs.agent-install.openshift.io: "workers"`)
 	default:
 		require.Regexp(t, `^(oc (create|get|patch|scale|wait)|hcp) `, command, "the test has no stand-in for this command")
 	}
@@ -66,16 +63,38 @@ func (r *reader) write(t *testing.T, name, text string) {
 	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 }
 
-// saveSnippets saves each document in the installation directory, under the name in its first comment.
-func (r *reader) saveSnippets(t *testing.T) (names []string) {
+// rotatePassword follows the link that precedes snippets --secrets-only.
+func (r *reader) rotatePassword(t *testing.T) {
 	t.Helper()
-	for document := range strings.SplitSeq(r.read(t, "snippets.yaml"), "\n---\n") {
-		name := regexp.MustCompile(`^# (\S+\.yaml)`).FindStringSubmatch(document)
-		require.NotNil(t, name, document)
-		r.write(t, "prod/"+name[1], document+"\n")
-		names = append(names, name[1])
+	before := readSecret(t, guideNamespace, "prod-0-bmc")["password"]
+	_, rotation, _ := splitAtSection(t, "../guides/create-control-plane.md", "Credentials")
+	r.run(t, codeBlocks(rotation, "sh")[0])
+	require.NotEqual(t, before, readSecret(t, guideNamespace, "prod-0-bmc")["password"])
+}
+
+// checkApplied checks what a command has piped to oc.
+func (r *reader) checkApplied(t *testing.T, command string) {
+	t.Helper()
+	if !strings.Contains(command, "--secrets-only") {
+		require.Regexp(t, `kind: BareMetalHost\nmetadata:\n  name: "prod-0"\n  namespace: "openshift-machine-api"`, r.read(t, appliedFile))
+		return
 	}
-	return names
+	secrets := r.readSecrets(t, appliedFile)
+	require.Len(t, secrets, len(guideMembers))
+	login := secrets[types.NamespacedName{Namespace: "openshift-machine-api", Name: "prod-0-bmc-secret"}]
+	bmcAccess{Address: guideBMCAddress("prod-0"), Username: login["username"], Password: login["password"]}.connect(t)
+}
+
+// readSecrets requires a file to have nothing else.
+func (r *reader) readSecrets(t *testing.T, name string) map[types.NamespacedName]map[string]string {
+	t.Helper()
+	secrets := map[types.NamespacedName]map[string]string{}
+	for document := range strings.SplitSeq(r.read(t, name), "\n---\n") {
+		var secret corev1.Secret
+		require.NoError(t, yaml.UnmarshalStrict([]byte(document), &secret))
+		secrets[types.NamespacedName{Namespace: secret.Namespace, Name: secret.Name}] = secret.StringData
+	}
+	return secrets
 }
 
 // bmcAccess is what an Ironic knows about a host.
@@ -144,7 +163,6 @@ var installerImage = harness.GuestImage("installer after=1s then=stay").Unshared
 // createAgentImage also registers the hosts as the new cluster's Ironic will, which gets only the manifests.
 func (r *reader) createAgentImage(t *testing.T) {
 	t.Helper()
-	require.Equal(t, []string{"install-config.yaml", "agent-config.yaml", "openshift/bmc-verify-ca.yaml"}, r.saveSnippets(t))
 	var manifest corev1.ConfigMap
 	require.NoError(t, yaml.UnmarshalStrict([]byte(r.read(t, "prod/openshift/bmc-verify-ca.yaml")), &manifest))
 	hosts, _ := r.installConfigHosts(t)
@@ -194,23 +212,19 @@ func (r *reader) createCluster(t *testing.T) {
 // applyClusterInstance finds the Secrets where the hub's default templates do. The discovery ISO reboots by itself.
 func (r *reader) applyClusterInstance(t *testing.T) {
 	t.Helper()
-	documents := strings.Split(r.read(t, "prod.yaml"), "\n---\n")
-	secrets := map[types.NamespacedName]map[string]string{}
-	for _, document := range documents[1:] {
-		var secret corev1.Secret
-		require.NoError(t, yaml.UnmarshalStrict([]byte(document), &secret))
-		secrets[types.NamespacedName{Namespace: secret.Namespace, Name: secret.Name}] = secret.StringData
-	}
+	secrets := r.readSecrets(t, "prod/secrets.yaml")
 	var instance struct {
 		Spec struct {
-			ClusterName string
-			Nodes       []struct {
+			ClusterName   string
+			PullSecretRef struct{ Name string }
+			Nodes         []struct {
 				BMCAddress         string
 				BMCCredentialsName struct{ Name string }
 			}
 		}
 	}
-	require.NoError(t, yaml.Unmarshal([]byte(documents[0]), &instance))
+	require.NoError(t, yaml.Unmarshal([]byte(r.read(t, "prod/clusterinstance.yaml")), &instance))
+	require.Contains(t, secrets, types.NamespacedName{Namespace: instance.Spec.ClusterName, Name: instance.Spec.PullSecretRef.Name})
 	var hosts []bmcAccess
 	for _, node := range instance.Spec.Nodes {
 		login := secrets[types.NamespacedName{Namespace: instance.Spec.ClusterName, Name: node.BMCCredentialsName.Name}]

@@ -49,12 +49,54 @@ func TestLabGuidesOperateAnInstallation(t *testing.T) {
 }
 
 func TestLabGuidesMigrateALegacyInstallation(t *testing.T) {
-	o := newOperatorDesk(t)
 	adapt := strings.NewReplacer("name: "+string(LegacyRole), "name: "+string(ShippedRole), "openshift-install", guideNamespace)
-	o.write(t, "legacy.yaml", adapt.Replace(documentedRole+"---\n"+documentedInstallation))
-	o.run(t, "kubectl create -f legacy.yaml; kubectl label vm vm-1 -n cp1 redfish-enabled=true")
-	o.follow(t, tutorial.Guide{Path: "guides/migrate.md"})
-	o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, markers.Product)+"/redfish/v1/Systems/cp1.vm-1")
+	objects := adapt.Replace(documentedRole + "---\n" + documentedInstallation)
+	for name, install := range map[string]func(*operatorDesk, *testing.T, string) *strings.Replacer{
+		"manifests":  (*operatorDesk).installLegacyManifests,
+		"Helm chart": (*operatorDesk).installLegacyChart,
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := newOperatorDesk(t)
+			t.Cleanup(func() {
+				kubectl(t, "delete", "clusterrole,clusterrolebinding", "kubevirt-redfish-watch", "--ignore-not-found")
+			})
+			o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
+			mayWatch := func() {
+				o.run(t, "kubectl auth can-i watch datavolumes.cdi.kubevirt.io -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish")
+			}
+			o.follow(t, tutorial.Guide{Path: "guides/migrate.md", Replace: install(o, t, objects), Before: map[string]func(){"grep -q": mayWatch}})
+			o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, markers.Product)+"/redfish/v1/Systems/cp1.vm-1")
+		})
+	}
+}
+
+func (o *operatorDesk) installLegacyManifests(t *testing.T, objects string) *strings.Replacer {
+	t.Helper()
+	o.write(t, "legacy.yaml", objects)
+	o.run(t, "kubectl create -f legacy.yaml")
+	return nil
+}
+
+// installLegacyChart has the legacy chart's differences: a release of our name, a ConfigMap, and no watch on DataVolumes.
+// It returns the replacements in the guide's table.
+func (o *operatorDesk) installLegacyChart(t *testing.T, objects string) *strings.Replacer {
+	t.Helper()
+	objects = regexp.MustCompile(`(?s)apiVersion: v1\nkind: Namespace.*?---\n`).ReplaceAllString(objects, "")
+	objects = regexp.MustCompile(`(datavolumes.*\n.*)watch, `).ReplaceAllString(objects, "$1")
+	o.write(t, "legacy/Chart.yaml", "{apiVersion: v2, name: legacy, version: 0.2.1}")
+	o.write(t, "legacy/templates/all.yaml", strings.NewReplacer(
+		"kind: Secret", "kind: ConfigMap", "type: Opaque\nstringData:", "data:",
+		"secret: {secretName: kubevirt-redfish-secret}", "configMap: {name: kubevirt-redfish-config}", "kubevirt-redfish-secret", "kubevirt-redfish-config",
+	).Replace(objects))
+	o.run(t, `helm install kubevirt-redfish legacy -n kubevirt-redfish --create-namespace
+		! kubectl auth can-i watch datavolumes.cdi.kubevirt.io -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish`)
+
+	page := readGuide(t, "../guides/migrate.md")
+	first := func(pattern string) string { return regexp.MustCompile(pattern).FindStringSubmatch(page)[1] }
+	return strings.NewReplacer(
+		first(`(kubectl get secret .*)`), first("Read the configuration \\| `(.*?)`"),
+		first(`(kubectl delete -n .*\n.*)`), first("Delete the legacy objects \\| `(.*?)`"),
+	)
 }
 
 func (o *operatorDesk) followExpose(t *testing.T) {
@@ -82,7 +124,10 @@ func (o *operatorDesk) followUsers(t *testing.T) {
 		o.run(t, "kubevirt-redfish hash-password < password > hash")
 		o.write(t, "values.yaml", generatedSecret.ReplaceAllLiteralString(o.read(t, "values.yaml"), strings.TrimSpace(o.read(t, "hash"))))
 	}
-	o.follow(t, tutorial.Guide{Path: "guides/users.md", Before: map[string]func(){"upgrade": useOwnHash}})
+	awaitLogin := func() {
+		bmcAccess{Address: guideBMCAddress("vm-1"), Username: "vm-1", Password: readSecret(t, guideNamespace, "vm-1-bmc")["password"]}.connect(t)
+	}
+	o.follow(t, tutorial.Guide{Path: "guides/users.md", Before: map[string]func(){"upgrade": useOwnHash, "vm-1:$BMC_PASSWORD": awaitLogin}})
 }
 
 func (o *operatorDesk) followTroubleshooting(t *testing.T) {
@@ -92,7 +137,7 @@ func (o *operatorDesk) followTroubleshooting(t *testing.T) {
 		o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
 		o.asAdmin(t, "vm-1")
 	}
-	o.follow(t, tutorial.Guide{Path: "troubleshooting.md", Skip: skipLogs, Before: map[string]func(){"curl": applyFix}})
+	o.follow(t, tutorial.Guide{Path: "troubleshooting.md", Skip: skipLogs, Before: map[string]func(){"list -n cp1\n": applyFix}})
 }
 
 func (o *operatorDesk) followMonitor(t *testing.T) {

@@ -13,9 +13,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	profiles "github.com/kubevirt-redfish/kubevirt-redfish/test/internal/platform"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
@@ -24,29 +28,30 @@ const (
 	isolatedVariable = "LAB_ISOLATED"
 	// guideNamespace and guideHost are those of the guides.
 	guideNamespace, guideHost = "cp1", "redfish.example.com"
-	waitForInstallation       = "kubectl wait vcp/prod -n cp1 --for=condition=Installing=false --timeout=10m"
+	// appliedFile holds what was last piped to oc.
+	appliedFile         = "applied.yaml"
+	waitForInstallation = "kubectl wait vcp/prod -n cp1 --for=condition=Installing=false --timeout=10m"
 )
 
 var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
 
-// Each guide starts from a cluster without the product. Our commands run in a shell as they are printed, except for
-// the source of images, and the test stands in for the other programs.
+// Each guide starts from a cluster without the product, which has OpenShift's profile. Our commands run in a shell as they
+// are printed, except for what [labAdaptations] replaces, and the test stands in for the other programs.
 func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	prepareForGuides(t)
 	prepare, finish, later := splitAtSection(t, "openshift.md", "Finish the installation")
 	for page, further := range map[string]string{"agent.md": "", "ipi.md": later, "ztp.md": readGuide(t, "hosted.md") + readGuide(t, "metal3.md")} {
 		t.Run(page, func(t *testing.T) {
 			r := newReader(t)
+			r.saveValues(t, prepare)
+			r.write(t, "pull-secret.json", fixture.PullSecret)
+			r.write(t, "id_ed25519.pub", fixture.SSHKey)
 			_, install, rest := splitAtSection(t, page, "Install")
-			steps := prepare + install + finish
-			if page != "agent.md" {
-				steps = withFlagsForIronic(t, steps)
-			}
-			require.NotContains(t, r.follow(t, steps), "kubevirt-redfish: warning")
+			require.NotContains(t, r.follow(t, prepare+install+finish), "kubevirt-redfish: warning")
 			r.requireInstalled(t)
 
 			r.createWorker(t)
-			r.follow(t, rest)
+			require.NotContains(t, r.follow(t, rest), "does not work")
 			if strings.Contains(rest, "--reinstall --restart") {
 				r.finishReinstallation(t)
 			}
@@ -55,20 +60,29 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	}
 }
 
+var labAdaptations = strings.NewReplacer(
+	"~/.ssh/", "",
+	// The lab's pods run no containers. test/real covers the measurement.
+	" --latency-image registry.example.com/kubevirt-redfish:dev", "",
+	// createAgentImage serves the ISO. test/real covers the upload.
+	"--iso ./prod/", "--iso http://images.example.com/",
+	"--iso ./workers/", "--iso http://images.example.com/",
+)
+
+var valuesBlock = regexp.MustCompile("(?s)(# values.yaml\n.*?)(?:```|EOF)")
+
+// saveValues saves the first values.yaml of a page, with the lab's namespaces.
+func (r *reader) saveValues(t *testing.T, page string) {
+	t.Helper()
+	r.write(t, "values.yaml", strings.NewReplacer("openshift-cnv", "kubevirt", "[demo]", "["+guideNamespace+"]").Replace(valuesBlock.FindStringSubmatch(page)[1]))
+}
+
 func splitAtSection(t *testing.T, page, heading string) (before, section, after string) {
 	t.Helper()
 	before, section, found := strings.Cut(readGuide(t, page), "\n## "+heading+"\n")
 	require.True(t, found, "%s has no section %q", page, heading)
 	section, after, _ = strings.Cut(section, "\n## ")
 	return before, section, after
-}
-
-// withFlagsForIronic adds to helm install what the text asks for.
-func withFlagsForIronic(t *testing.T, text string) string {
-	t.Helper()
-	flags := regexp.MustCompile("For IPI and ZTP, add `(.*?)`").FindStringSubmatch(text)
-	require.NotNil(t, flags)
-	return strings.Replace(text, "\nhelm install ", "\nhelm install "+flags[1]+" ", 1)
 }
 
 func prepareForGuides(t *testing.T) {
@@ -115,6 +129,7 @@ func newReader(t *testing.T) *reader {
 		"kubevirt-redfish": fmt.Sprintf(`%q "$@"`, product),
 		// The lab's CDI downloads from loopback alone, which the server refuses by default.
 		"helm": fmt.Sprintf(`%q "$@" --set 'config.datavolume.sources.networks={127.0.0.1/32}'`, helmPath),
+		"oc":   "cat > " + appliedFile,
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\nexec "+command+"\n"), 0o700))
 	}
@@ -158,10 +173,7 @@ func (r *reader) follow(t *testing.T, text string) (all string) {
 
 func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
 	t.Helper()
-	script = strings.ReplaceAll(script, "\\\n", "")
-	// The lab's CDI takes no uploads, so createAgentImage serves the ISO. test/real covers the upload.
-	script = strings.ReplaceAll(script, "--iso ./prod/", "--iso http://images.example.com/")
-	for line := range strings.Lines(script) {
+	for line := range strings.Lines(labAdaptations.Replace(strings.ReplaceAll(script, "\\\n", ""))) {
 		words := strings.Fields(line)
 		command := strings.Join(words, " ")
 		t.Log(command)
@@ -169,12 +181,27 @@ func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
 			r.standIn(t, command)
 			continue
 		}
+		if strings.Contains(command, "--secrets-only") {
+			r.rotatePassword(t)
+		}
 		output += r.run(t, "exec >&2; "+line)
-		if strings.HasPrefix(command, "helm install ") {
+		switch {
+		case command == "kubectl create namespace "+guideNamespace:
+			applyOpenShiftProfile(t)
+		case words[0] == "helm":
 			startInstallation(t)
+		case strings.HasSuffix(command, "| oc apply -f -"):
+			r.checkApplied(t, command)
 		}
 	}
 	return output
+}
+
+func applyOpenShiftProfile(t *testing.T) {
+	t.Helper()
+	admin, err := client.New(lab.cluster.Config, client.Options{Scheme: hosting.Scheme()})
+	require.NoError(t, err)
+	profiles.Named("openshift").Apply(t, admin, guideNamespace)
 }
 
 // run requires a shell command to succeed, and returns its standard error.
@@ -264,5 +291,6 @@ func (r *reader) createWorker(t *testing.T) {
 	r.run(t, "kubectl apply -f worker.yaml")
 	_, credentials, _ := splitAtSection(t, "../guides/users.md", "Give a VM its own password")
 	r.run(t, codeBlocks(credentials, "sh")[0])
-	require.Empty(t, r.run(t, "kubevirt-redfish snippets agent -n cp1 -l role=worker --bmc-url https://"+guideHost+" --insecure"))
+	warnings := r.run(t, "kubevirt-redfish snippets abi prod -n cp1 -l role=worker")
+	require.Regexp(t, `^kubevirt-redfish: warning: vm-1: no address, .*\n$`, warnings, "its BMC works")
 }
