@@ -6,8 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -35,7 +38,7 @@ func checkFlags(t *testing.T, r release) {
 			require.Regexp(t, `Usage:\s+`+command+`\s|Aliases:\s+\S+, `+args[0]+`\n`, process.Out.String())
 
 			current := map[string]flag{}
-			for _, match := range helpLine.FindAllStringSubmatch(process.Out.String(), -1) {
+			for _, match := range helpLine.FindAllStringSubmatch(process.Out.String()+allFlagUsages(t, command), -1) {
 				current[match[2]] = flag{Name: match[2], Shorthand: match[1], Implied: match[3], Default: match[4]}
 			}
 			for _, want := range flags {
@@ -48,6 +51,15 @@ func checkFlags(t *testing.T, r release) {
 			}
 		})
 	}
+}
+
+// allFlagUsages also has the flags that the command's help leaves out.
+func allFlagUsages(t *testing.T, command string) string {
+	t.Helper()
+	c, _, err := cmd.Tree(cmd.Streams{}, cmdutil.Factory{}).Find(strings.Fields(command)[1:])
+	require.NoError(t, err)
+	c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
+	return c.Flags().FlagUsages()
 }
 
 func TestReleasedConfigKeysAreAccepted(t *testing.T) { forEachRelease(t, checkConfigKeys) }
