@@ -20,8 +20,7 @@ import (
 
 const (
 	kubernetesVersion = "v1.34.4"
-	kubevirtVersion   = "v1.9.0"
-	maxCachedBuilds   = 3 // about 320 MB each
+	maxCachedBuilds   = 4 // about 320 MB each
 )
 
 // binaries is a directory of built programs.
@@ -39,13 +38,19 @@ type Built struct {
 
 // target is one go build invocation, for programs that share a version.
 type target struct {
+	release  releaseInfo
 	ldflags  string
 	packages []string
 }
 
-var targets = []target{
-	{versionLDFlags(kubevirtVersion, "", "kubevirt.io/client-go/version"), []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise", "./cmd/tcpproxy"}},
-	{versionLDFlags(kubernetesVersion, " -X %[1]s.gitMajor=1 -X %[1]s.gitMinor=34", "k8s.io/component-base/version", "k8s.io/client-go/pkg/version"), []string{"./cmd/controlplane"}},
+// targetsOf builds Kubernetes in the same way for every release, so that it is compiled only once.
+func targetsOf(r Release) []target {
+	kubeVirtFlags := versionLDFlags(r.version(), "", "kubevirt.io/client-go/version")
+	kubernetesFlags := versionLDFlags(kubernetesVersion, " -X %[1]s.gitMajor=1 -X %[1]s.gitMinor=34", "k8s.io/component-base/version", "k8s.io/client-go/pkg/version")
+	return []target{
+		{releases[r], kubeVirtFlags, []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise", "./cmd/tcpproxy"}},
+		{releases[DefaultRelease], kubernetesFlags, []string{"./cmd/controlplane"}},
+	}
 }
 
 // versionLDFlags returns the linker flags that set the reported version, which is otherwise v0.0.0-master.
@@ -69,9 +74,12 @@ func DefaultCache() (string, error) {
 
 // Build compiles the programs module at source into a subdirectory of cache, named by a hash of its inputs. It reuses
 // an existing build. Concurrent builds are serialized.
-func Build(ctx context.Context, source, cache string, progress io.Writer) (Built, error) {
-	start := time.Now()
-	key, err := hashInputs(ctx, source)
+func Build(ctx context.Context, source, cache string, r Release, progress io.Writer) (Built, error) {
+	if err := r.validate(); err != nil {
+		return Built{}, err
+	}
+	start, targets := time.Now(), targetsOf(r)
+	key, err := hashInputs(ctx, source, targets)
 	if err != nil {
 		return Built{}, err
 	}
@@ -88,12 +96,16 @@ func Build(ctx context.Context, source, cache string, progress io.Writer) (Built
 		b.Cached, b.Wall = true, time.Since(start)
 		return b, os.Chtimes(b.Dir, time.Now(), time.Now()) // protects it from pruning
 	}
-	b.CPU, err = compile(ctx, source, cache, b.Dir, progress)
+	b.CPU, err = compile(ctx, source, cache, b.Dir, targets, progress)
 	b.Wall = time.Since(start)
 	return b, err
 }
 
-func compile(ctx context.Context, source, cache, dir string, progress io.Writer) (time.Duration, error) {
+func compile(ctx context.Context, source, cache, dir string, targets []target, progress io.Writer) (time.Duration, error) {
+	source, err := filepath.Abs(source) // as GOWORK requires
+	if err != nil {
+		return 0, err
+	}
 	unfinished := filepath.Join(cache, "unfinished")
 	if err := os.RemoveAll(unfinished); err != nil {
 		return 0, err
@@ -103,10 +115,10 @@ func compile(ctx context.Context, source, cache, dir string, progress io.Writer)
 	}
 	var cpu time.Duration
 	for _, t := range targets {
-		args := append([]string{"build", "-buildvcs=false", "-mod=readonly", "-trimpath", "-ldflags", t.ldflags, "-o", unfinished + "/"}, t.packages...)
+		args := append([]string{"build", "-buildvcs=false", "-mod=readonly", "-trimpath", "-tags", t.release.buildTags, "-ldflags", t.ldflags, "-o", unfinished + "/"}, t.packages...)
 		cmd := exec.CommandContext(ctx, "go", args...)
 		cmd.Dir, cmd.Stdout, cmd.Stderr = source, progress, progress
-		cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+		cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK="+filepath.Join(source, t.release.workspace))
 		err := cmd.Run()
 		cpu += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 		if err != nil {
@@ -185,7 +197,7 @@ func listBuilds(cache string) ([]fs.FileInfo, error) {
 const guestModel = "../../../kubevirt/guest"
 
 // hashInputs hashes everything that a build depends on: the modules' files, the flags and the compiler.
-func hashInputs(ctx context.Context, source string) (string, error) {
+func hashInputs(ctx context.Context, source string, targets []target) (string, error) {
 	sum := sha256.New()
 	cmd := exec.CommandContext(ctx, "go", "env", "GOVERSION", "GOOS", "GOARCH", "GOAMD64", "GOEXPERIMENT")
 	cmd.Dir, cmd.Stderr = source, os.Stderr
@@ -204,7 +216,7 @@ func hashInputs(ctx context.Context, source string) (string, error) {
 
 func hashSources(sum io.Writer, dir string) error {
 	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
-		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "_test.go") || e.Name() == "go.work.sum" {
+		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "_test.go") || strings.HasSuffix(path, ".work.sum") {
 			return err
 		}
 		raw, err := os.ReadFile(path)

@@ -17,7 +17,7 @@ func TestBuildKeyChangesOnlyWithItsInputs(t *testing.T) {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 	}
 	key := func() string {
-		k, err := hashInputs(t.Context(), filepath.Join(root, "test/lab/programs"))
+		k, err := hashInputs(t.Context(), filepath.Join(root, "test/lab/programs"), targetsOf(DefaultRelease))
 		require.NoError(t, err)
 		return k
 	}
@@ -25,6 +25,9 @@ func TestBuildKeyChangesOnlyWithItsInputs(t *testing.T) {
 	write("kubevirt/guest/guest.go", "package guest")
 	first := key()
 	require.Equal(t, first, key())
+	older, err := hashInputs(t.Context(), filepath.Join(root, "test/lab/programs"), targetsOf("1.8"))
+	require.NoError(t, err)
+	require.NotEqual(t, first, older)
 	for name, tc := range map[string]struct {
 		file       string
 		wantChange bool

@@ -47,7 +47,7 @@ func (l *lab) startKubeVirt(ctx context.Context) error {
 	if err := l.apply(ctx, objects...); err != nil {
 		return err
 	}
-	if err := l.api.ApplyStatus(ctx, kubeVirtStatus()); err != nil {
+	if err := l.api.ApplyStatus(ctx, kubeVirtStatus(l.KubeVirt.version())); err != nil {
 		return err
 	}
 	return l.startPrograms(ctx)
@@ -93,7 +93,7 @@ func (l *lab) startPrograms(ctx context.Context) error {
 // generateManifests runs kvgen.
 func (l *lab) generateManifests(ctx context.Context) error {
 	cmd := exec.CommandContext(ctx, l.bin.program("kvgen"), "-dir", l.manifests(), "-ca", l.pki("kubevirt-ca.crt"),
-		"-virt-api-port", fmt.Sprint(l.virtAPI), "-version", kubevirtVersion)
+		"-virt-api-port", fmt.Sprint(l.virtAPI), "-version", l.KubeVirt.version())
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("kvgen: %w: %s", err, out)
 	}
@@ -195,8 +195,8 @@ func (l *lab) virtControllerCommand() []string {
 	return []string{
 		l.bin.program("virt"), "virt-controller", "--kubeconfig", l.pki("virt-controller-client.kubeconfig"), "-v", "2",
 		"--listen", "127.0.0.1", "--port", fmt.Sprint(l.virtController),
-		"--launcher-image", "lab.invalid/kubevirt/virt-launcher:" + kubevirtVersion,
-		"--exporter-image", "lab.invalid/kubevirt/virt-exportserver:" + kubevirtVersion,
+		"--launcher-image", "lab.invalid/kubevirt/virt-launcher:" + l.KubeVirt.version(),
+		"--exporter-image", "lab.invalid/kubevirt/virt-exportserver:" + l.KubeVirt.version(),
 		"--prom-cert-file", l.pki("virt-controller.crt"), "--prom-key-file", l.pki("virt-controller.key"),
 		// virt-controller exits if it loses its lease, and the default 15 s is too short under load.
 		"--leader-elect-lease-duration", "40s", "--leader-elect-renew-deadline", "30s", "--leader-elect-retry-period", "3s",

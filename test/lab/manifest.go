@@ -93,18 +93,12 @@ func storageCRDs() []kube.Object {
 	return out
 }
 
-// optionalGates are enabled by default in KubeVirt 1.9, but not in older versions.
-var optionalGates = []string{"RebootPolicy", "DeclarativeHotplugVolumes"}
-
 func (l *lab) kubeVirt() kube.Object {
-	disabled := []string{}
-	if !l.Gates {
-		disabled = optionalGates
-	}
+	enabled, disabled := l.KubeVirt.gates(l.Gates)
 	o := kubeVirtObject()
 	o["spec"] = map[string]any{
 		"configuration": map[string]any{
-			"developerConfiguration": map[string]any{"featureGates": []string{}, "disabledFeatureGates": disabled, "useEmulation": l.isReal()},
+			"developerConfiguration": map[string]any{"featureGates": enabled, "disabledFeatureGates": disabled, "useEmulation": l.isReal()},
 			"evictionStrategy":       "None",
 		},
 		"workloadUpdateStrategy": map[string]any{},
@@ -117,14 +111,14 @@ func kubeVirtObject() kube.Object {
 }
 
 // kubeVirtStatus returns the status that virt-operator would write. Clients read the version from it.
-func kubeVirtStatus() kube.Object {
+func kubeVirtStatus(version string) kube.Object {
 	condition := func(kind, status string) map[string]any {
 		return map[string]any{"type": kind, "status": status, "reason": "AllComponentsReady", "message": "lab"}
 	}
 	o := kubeVirtObject()
 	o["status"] = map[string]any{
 		"phase": "Deployed", "defaultArchitecture": "amd64",
-		"operatorVersion": kubevirtVersion, "observedKubeVirtVersion": kubevirtVersion, "targetKubeVirtVersion": kubevirtVersion,
+		"operatorVersion": version, "observedKubeVirtVersion": version, "targetKubeVirtVersion": version,
 		"conditions": []any{condition("Available", "True"), condition("Created", "True"), condition("Progressing", "False"), condition("Degraded", "False")},
 	}
 	return o

@@ -17,6 +17,8 @@ type Options struct {
 	PortBase int `json:"portBase"`
 	// Nodes is the number of simulated nodes, node-1, node-2 …
 	Nodes int `json:"nodes"`
+	// KubeVirt must be the release that the programs were built with.
+	KubeVirt Release `json:"kubevirt"`
 	// Gates enables RebootPolicy and DeclarativeHotplugVolumes. Disable it to behave like an older KubeVirt.
 	Gates bool `json:"gates"`
 	// Real, unless empty, replaces the simulated nodes and CDI with real ones. Up must then run under Isolate.
@@ -38,7 +40,7 @@ type Options struct {
 // DefaultOptions returns delays that keep tests fast but tolerate a loaded two-core machine.
 func DefaultOptions() Options {
 	return Options{
-		Nodes: 3, Gates: true,
+		Nodes: 3, KubeVirt: DefaultRelease, Gates: true,
 		Heartbeat: 3 * time.Second, NodeGrace: 20 * time.Second, Toleration: 20 * time.Second,
 		PodStart: 100 * time.Millisecond, Launch: 200 * time.Millisecond, Boot: 100 * time.Millisecond, Agent: 500 * time.Millisecond,
 		Shutdown: 500 * time.Millisecond, Hotplug: 200 * time.Millisecond, ImportRetry: time.Second,
@@ -56,10 +58,12 @@ func (o Options) Validate() error {
 		return fmt.Errorf("node count %d must be between 1 and 99", o.Nodes)
 	case o.PortBase != 0 && (o.PortBase < 1024 || o.PortBase > 65400):
 		return fmt.Errorf("port base %d must be between 1024 and 65400", o.PortBase)
+	case o.isReal() && o.KubeVirt != DefaultRelease:
+		return fmt.Errorf("real nodes need KubeVirt %s", DefaultRelease)
 	case o.isReal():
 		return checkRealHost(os.Geteuid())
 	}
-	return nil
+	return o.KubeVirt.validate()
 }
 
 // ports of one lab, on 127.0.0.1; handler is on 127.0.1.1 … 127.0.1.N.

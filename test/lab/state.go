@@ -51,7 +51,7 @@ func (s state) loadOptions() (*Options, error) {
 	if err != nil {
 		return nil, err
 	}
-	var o Options
+	o := Options{KubeVirt: DefaultRelease} // older labs do not name it
 	if err := json.Unmarshal(raw, &o); err != nil {
 		return nil, fmt.Errorf("%s: %w", s.options(), err)
 	}

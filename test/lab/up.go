@@ -100,8 +100,8 @@ func prepare(dir string, o Options) (*lab, error) {
 		return nil, err
 	}
 	if saved != nil { // existing kubeconfigs and registrations contain the ports
-		if (o.PortBase != 0 && o.PortBase != saved.PortBase) || o.Nodes != saved.Nodes {
-			return nil, fmt.Errorf("%s belongs to a lab with port base %d and %d nodes; remove it with down --clean", s, saved.PortBase, saved.Nodes)
+		if (o.PortBase != 0 && o.PortBase != saved.PortBase) || o.Nodes != saved.Nodes || o.KubeVirt != saved.KubeVirt {
+			return nil, fmt.Errorf("%s belongs to a lab with port base %d, %d nodes and KubeVirt %s; remove it with down --clean", s, saved.PortBase, saved.Nodes, saved.KubeVirt)
 		}
 		o.PortBase = saved.PortBase
 	}

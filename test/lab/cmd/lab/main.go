@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -47,17 +48,18 @@ func main() {
 }
 
 // buildFlags are shared by build and up.
-type buildFlags struct{ source, cache string }
+type buildFlags struct{ source, cache, release string }
 
 func (b *buildFlags) add(fs *flag.FlagSet) error {
 	cache, err := lab.DefaultCache()
 	fs.StringVar(&b.source, "programs", "programs", "directory of the programs module")
 	fs.StringVar(&b.cache, "cache", cache, "directory for cached builds")
+	fs.StringVar(&b.release, "kubevirt", cmp.Or(os.Getenv("LAB_KUBEVIRT"), string(lab.DefaultRelease)), "release of KubeVirt, 1.9 or 1.8; $LAB_KUBEVIRT sets the default")
 	return err
 }
 
 func (b *buildFlags) run(ctx context.Context) (lab.Built, error) {
-	built, err := lab.Build(ctx, b.source, b.cache, os.Stderr)
+	built, err := lab.Build(ctx, b.source, b.cache, lab.Release(b.release), os.Stderr)
 	if err == nil {
 		slog.Info("built", "dir", built.Dir, "cached", built.Cached, "wall", round(built.Wall), "cpu", round(built.CPU))
 	}
@@ -90,6 +92,7 @@ func up(ctx context.Context, args []string) error {
 	optionFlags(fs, &o)
 	realNodes := fs.Bool("real", false, "run real virt-handler, QEMU and CDI, and the product as pods; needs root")
 	_ = fs.Parse(args)
+	o.KubeVirt = lab.Release(b.release)
 	if *realNodes {
 		var err error
 		if o.Real, err = scriptsBeside(b.source); err != nil {

@@ -52,9 +52,11 @@ func run(dir, caFile string, port int32, version string) error {
 	return nil
 }
 
+type crdGenerator = func() (*extv1.CustomResourceDefinition, error)
+
 func customResources() ([]any, error) {
 	var out []any
-	for _, generate := range []func() (*extv1.CustomResourceDefinition, error){
+	for _, generate := range append([]crdGenerator{
 		components.NewKubeVirtCrd, components.NewVirtualMachineInstanceCrd, components.NewPresetCrd, components.NewReplicaSetCrd,
 		components.NewVirtualMachineCrd, components.NewVirtualMachineInstanceMigrationCrd,
 		components.NewVirtualMachineSnapshotCrd, components.NewVirtualMachineSnapshotContentCrd, components.NewVirtualMachineRestoreCrd,
@@ -62,8 +64,7 @@ func customResources() ([]any, error) {
 		components.NewVirtualMachinePreferenceCrd, components.NewVirtualMachineClusterPreferenceCrd,
 		components.NewVirtualMachinePoolCrd, components.NewMigrationPolicyCrd, components.NewVirtualMachineExportCrd,
 		components.NewVirtualMachineCloneCrd, components.NewVirtualMachineBackupCrd, components.NewVirtualMachineBackupTrackerCrd,
-		components.NewPluginCrd,
-	} {
+	}, newerCRDs...) {
 		crd, err := generate()
 		if err != nil {
 			return nil, err

@@ -1,0 +1,5 @@
+//go:build kubevirt1.8
+
+package main
+
+var newerCRDs []crdGenerator
