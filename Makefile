@@ -142,7 +142,7 @@ lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-guides test-lab-controllers test-lab-platforms ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-older test-lab-guides test-lab-controllers test-lab-platforms ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -159,6 +159,11 @@ test-lab-contract: ## run the contract tests on the lab, and kubectl against the
 test-lab-flows: ## test the Redfish service on the lab, with feature gates on and off
 	LAB=1 $(TEST) -run ^TestLab ./test/e2e
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
+
+.PHONY: test-lab-older
+test-lab-older: ## run the contract tests on the simulator and the lab, and the flows on the lab, all with KubeVirt 1.8
+	LAB_KUBEVIRT=1.8 $(TEST) ./test/contract
+	LAB_KUBEVIRT=1.8 $(MAKE) test-lab-contract test-lab-flows
 
 .PHONY: test-lab-guides
 test-lab-guides: ## run the commands of the guides and the control plane tutorial on the lab

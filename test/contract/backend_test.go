@@ -112,7 +112,7 @@ func startSimulator(ctx context.Context, gates bool, faults ...sim.Rule) (*backe
 	delays := sim.Delays{Schedule: time.Millisecond, Launch: time.Millisecond, Import: time.Millisecond, Hotplug: 10 * time.Millisecond, BackOff: 4 * time.Second,
 		Boot: time.Millisecond, Agent: time.Millisecond, Shutdown: 10 * time.Millisecond}
 	server, err := sim.Start(ctx, sim.Options{
-		Delays: &delays, Users: simulatedUsers(),
+		Delays: &delays, Users: simulatedUsers(), KubeVirt: harness.KubeVirtRelease(),
 		Gates: map[string]bool{"RebootPolicy": gates, "DeclarativeHotplugVolumes": gates},
 	})
 	if err != nil {

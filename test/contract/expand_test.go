@@ -3,12 +3,14 @@ package contract
 import (
 	"fmt"
 	"net/http"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/powercontract"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 var (
@@ -89,10 +91,11 @@ func TestExpandSpec(t *testing.T) {
 
 func TestInformation(t *testing.T) {
 	s := gatesOn(t)
+	version := `^v` + regexp.QuoteMeta(harness.KubeVirtRelease()) + `\.\d+`
 	s.row("version of KubeVirt", func(s *testNS) {
 		resp := s.request(http.MethodGet, subresources.root()+"/version", nil)
 		require.Equal(s, 200, resp.code, resp)
-		require.Equal(s, "v1.9.0", resp.body.text("gitVersion"))
+		require.Regexp(s, version+"$", resp.body.text("gitVersion"))
 	})
 	s.row("version of Kubernetes", func(s *testNS) {
 		resp := s.request(http.MethodGet, "/version", nil)
@@ -103,7 +106,7 @@ func TestInformation(t *testing.T) {
 		resp := s.request(http.MethodGet, kind{"kubevirt.io", "v1", "kubevirts"}.root()+"/kubevirts", nil)
 		require.Equal(s, 200, resp.code, resp)
 		require.Len(s, resp.body.list("items"), 1)
-		require.Equal(s, "v1.9.0 Deployed", resp.body.list("items")[0].text("status", "observedKubeVirtVersion")+" "+resp.body.list("items")[0].phase())
+		require.Regexp(s, version+" Deployed$", resp.body.list("items")[0].text("status", "observedKubeVirtVersion")+" "+resp.body.list("items")[0].phase())
 	})
 	s.row("guestosinfo", func(s *testNS) {
 		s.createVM("informed", vmSpec{})

@@ -75,8 +75,11 @@ func TestGateDisabledLater(t *testing.T) {
 		s.createVM(name, vmSpec{cd: emptyTray})
 		s.waitRunning(name)
 	}
-	s.setDisabledGates("DeclarativeHotplugVolumes")
-	t.Cleanup(func() { s.setDisabledGates() })
+	hotplug := []string{"DeclarativeHotplugVolumes"}
+	t.Cleanup(func() { s.setGates(hotplug, nil, true) })
+	s.setGates(nil, hotplug, false)
+	s.setGates(hotplug, hotplug, true) // a gate in both lists is on
+	s.setGates(nil, hotplug, false)
 	s.row("an empty tray in the template blocks a stop", func(s *testNS) {
 		require.Equal(s, deniedWrapped+"DeclarativeHotplugVolumes feature gate not enabled, cannot define an empty CD-ROM disk", s.callVerb("vm", "stop"))
 	})
@@ -89,16 +92,17 @@ func TestGateDisabledLater(t *testing.T) {
 	})
 }
 
-// setDisabledGates waits until admission follows the change. It also works in a cleanup, when the test's context has ended.
-func (s *testNS) setDisabledGates(gates ...string) {
+// setGates waits until admission follows the change. It also works in a cleanup, when the test's context has ended.
+func (s *testNS) setGates(enabled, disabled []string, admitsEmptyTray bool) {
 	s.Helper()
 	ctx := context.WithoutCancel(s.Context())
-	patch := object{"spec": object{"configuration": object{"developerConfiguration": object{"disabledFeatureGates": gates}}}}
+	gates := object{"featureGates": append([]string{"Snapshot", "RebootPolicy"}, enabled...), "disabledFeatureGates": disabled} // 1.8 has no defaults
+	patch := object{"spec": object{"configuration": object{"developerConfiguration": gates}}}
 	resp, err := s.do(ctx, http.MethodPatch, "/apis/kubevirt.io/v1/namespaces/kubevirt/kubevirts/kubevirt", mergePatch, patch)
 	require.NoError(s, err)
 	require.Equal(s, http.StatusOK, resp.code, resp)
 	harness.Eventually(s, func() bool {
 		resp, err := s.do(ctx, http.MethodPost, s.path(vms, "")+"?dryRun=All", "", s.newVM("probe", vmSpec{cd: emptyTray}))
-		return err == nil && (resp.code == http.StatusCreated) == (len(gates) == 0)
+		return err == nil && (resp.code == http.StatusCreated) == admitsEmptyTray
 	})
 }

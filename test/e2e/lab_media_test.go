@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	virtv1 "kubevirt.io/api/core/v1"
 
@@ -15,17 +14,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// hasFeatureGate relies on the lab enabling every gate that is not explicitly disabled.
-func (l *Lab) hasFeatureGate(t *testing.T, name string) bool {
+// admitsEmptyTray reports whether the gate DeclarativeHotplugVolumes is on.
+func (l *Lab) admitsEmptyTray(t *testing.T) bool {
 	t.Helper()
-	found, err := l.dynamic.Resource(schema.GroupVersionResource{Group: "kubevirt.io", Version: "v1", Resource: "kubevirts"}).List(t.Context(), metav1.ListOptions{})
+	found, err := l.virt.KubevirtV1().KubeVirts("").List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
 	require.NotEmpty(t, found.Items)
-	disabled, _, err := unstructured.NestedStringSlice(found.Items[0].Object, "spec", "configuration", "developerConfiguration", "disabledFeatureGates")
-	require.NoError(t, err)
-	return !slices.Contains(disabled, name)
+	return vmpolicy.CapabilitiesOf(&found.Items[0], nil).EmptyTray
 }
 
 // serveMedia starts a server that imports images into volumes of the class.
@@ -138,7 +136,7 @@ func TestLabChangesDiscsOfARunningVM(t *testing.T) {
 	id := s.createVM(t, "node-0", vmSpec{})
 	p, web := s.serveMedia(t, ""), serveImages(t)
 	p.waitSystem(t, id)
-	hotplug := s.hasFeatureGate(t, "DeclarativeHotplugVolumes")
+	hotplug := s.admitsEmptyTray(t)
 	p.insert(t, id, web.URL+"/a.iso")
 	p.waitCd(t, id, "Enabled")
 	s.reset(t, p, id, "On")

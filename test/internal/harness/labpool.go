@@ -26,6 +26,9 @@ const (
 	SpareTaint = "e2e-spare"
 )
 
+// KubeVirtRelease returns the minor version that labs are built with. The lab's command reads the same variable.
+func KubeVirtRelease() string { return cmp.Or(os.Getenv("LAB_KUBEVIRT"), "1.9") }
+
 // LabIsRequested reports whether the environment selects a lab.
 func LabIsRequested() bool {
 	return os.Getenv(LabVariable) != "" || os.Getenv(LabKubeconfigVariable) != ""

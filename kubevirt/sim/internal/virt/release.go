@@ -162,7 +162,7 @@ func (v *Virt) isGateEnabled(name string) bool {
 	if o != nil && o.Into(&kv) == nil && kv.Spec.Configuration.DeveloperConfiguration != nil {
 		c := kv.Spec.Configuration.DeveloperConfiguration
 		for gate := range g.enabled {
-			g.enabled[gate] = (g.enabled[gate] || slices.Contains(c.FeatureGates, gate)) && !slices.Contains(c.DisabledFeatureGates, gate)
+			g.enabled[gate] = slices.Contains(c.FeatureGates, gate) || g.enabled[gate] && !slices.Contains(c.DisabledFeatureGates, gate)
 		}
 	}
 	v.gateCache.Store(g)
