@@ -64,6 +64,7 @@ func TestServeIsTheDefaultAndTakesLegacyFlags(t *testing.T) {
 }
 
 func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
+	const noISO = "--rehearse needs --iso with an http or https URL, without credentials, that the cluster can download"
 	tests := map[string]struct {
 		args []string
 		want string
@@ -100,6 +101,8 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"create-config":            {[]string{"-create-config", "x"}, "--create-config is not supported; start from the documented example and validate it with: kubevirt-redfish config check FILE"},
 		"import without a target":  {[]string{"import"}, "--to is required"},
 		"import with an argument":  {[]string{"import", "--to=a", "b"}, `unexpected argument "b" (see kubevirt-redfish import --help)`},
+		"rehearsal without an ISO": {[]string{"preflight", "--rehearse"}, noISO},
+		"rehearsal with a file":    {[]string{"preflight", "--rehearse", "--iso=./agent.iso"}, noISO},
 		"config alone":             {[]string{"config"}, "missing subcommand: use config check FILE"},
 		"check without a file":     {[]string{"config", "check"}, "config check requires one FILE"},
 		"check of a missing file":  {[]string{"config", "check", "/nowhere"}, "/nowhere: the file does not exist"},

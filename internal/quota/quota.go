@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -103,3 +104,6 @@ func Request(size *resource.Quantity, mode *corev1.PersistentVolumeMode) resourc
 	mebibytes := size.Value() / mebibyte * (100 + overheadPercent) / 100
 	return *resource.NewQuantity(mebibytes*mebibyte, resource.BinarySI)
 }
+
+// IsExceeded reports whether a message quotes the refusal of a ResourceQuota.
+func IsExceeded(message string) bool { return strings.Contains(message, "exceeded quota") }

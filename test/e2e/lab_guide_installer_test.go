@@ -171,6 +171,11 @@ func (r *reader) createAgentImage(t *testing.T) {
 		require.NotEmpty(t, host.ca)
 		r.register(t, host)
 	}
+}
+
+// serveGuideImages serves every ISO of http://images.example.com.
+func serveGuideImages(t *testing.T) {
+	t.Helper()
 	images := harness.NewServer(t, installerImage)
 	require.NoError(t, images.Listener.Close())
 	images.Listener = listen(t, "127.0.0.1:80")

@@ -43,6 +43,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	for page, further := range map[string]string{"agent.md": "", "ipi.md": later, "ztp.md": readGuide(t, "hosted.md") + readGuide(t, "metal3.md")} {
 		t.Run(page, func(t *testing.T) {
 			r := newReader(t)
+			serveGuideImages(t)
 			r.saveValues(t, prepare)
 			r.write(t, "pull-secret.json", fixture.PullSecret)
 			r.write(t, "id_ed25519.pub", fixture.SSHKey)
@@ -64,7 +65,8 @@ var labAdaptations = strings.NewReplacer(
 	"~/.ssh/", "",
 	// The lab's pods run no containers. test/real covers the measurement.
 	" --latency-image registry.example.com/kubevirt-redfish:dev", "",
-	// createAgentImage serves the ISO. test/real covers the upload.
+	// serveGuideImages serves the ISOs. test/real covers the upload.
+	"--iso https://", "--iso http://",
 	"--iso ./prod/", "--iso http://images.example.com/",
 	"--iso ./workers/", "--iso http://images.example.com/",
 )

@@ -89,12 +89,17 @@ func serviceURL(t testing.TB, scheme, namespace string) string {
 	return kubectl(t, "-n", namespace, "get", "service/kubevirt-redfish", "-o", "jsonpath="+scheme+"://{.spec.clusterIP}:8443")
 }
 
-// prepareCluster sets up everything but the product.
-func prepareCluster(t testing.TB, disabled gates) *cluster {
+func skipWithoutLab(t testing.TB) {
 	t.Helper()
 	if labState == "" {
 		t.Skip("needs the real lab: make test-real")
 	}
+}
+
+// prepareCluster sets up everything but the product.
+func prepareCluster(t testing.TB, disabled gates) *cluster {
+	t.Helper()
+	skipWithoutLab(t)
 	lab, err := harness.ConnectLab(labKubeconfig)
 	require.NoError(t, err)
 	c := &cluster{

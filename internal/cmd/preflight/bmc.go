@@ -45,22 +45,30 @@ func (p *Prober) checkBMC(ctx context.Context, plane *v1alpha1.VirtualizedContro
 	return preflight.Passed.Because("Each member's BMC has a trusted certificate and accepts its credentials.")
 }
 
-func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, m v1alpha1.MemberStatus) preflight.Result {
+// readLogin returns what an installer gets for a member. The result says why it cannot, or is Passed.
+func (p *Prober) readLogin(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, m v1alpha1.MemberStatus) (address bmc.Address, login bmc.Login, _ preflight.Result) {
 	address, err := bmc.ParseAddress(m.BMCAddress)
 	if err != nil {
-		return preflight.Failed.Because("Member %s: %v.", m.Name, err).WithFix(fixBMCURL)
+		return address, login, preflight.Failed.Because("Member %s: %v.", m.Name, err).WithFix(fixBMCURL)
 	}
 	var secret corev1.Secret
 	err = p.Client.Get(ctx, client.ObjectKey{Namespace: plane.Namespace, Name: m.BMCSecretName}, &secret)
 	if apierrors.IsNotFound(err) {
-		return preflight.Failed.Because("There is no Secret %s.", m.BMCSecretName).WithFix("create it with the label " + markers.Credentials + "=true")
+		return address, login, preflight.Failed.Because("There is no Secret %s.", m.BMCSecretName).WithFix("create it with the label " + markers.Credentials + "=true")
 	}
 	if err != nil {
-		return preflight.NotChecked.Because("Failed to read the credentials of %s: %v.", m.Name, err).WithFix("grant RBAC permission to get that Secret")
+		return address, login, preflight.NotChecked.Because("Failed to read the credentials of %s: %v.", m.Name, err).WithFix("grant RBAC permission to get that Secret")
 	}
-	login, err := bmc.MemberLogin(&secret)
-	if err != nil {
-		return preflight.Failed.Because("The Secret %s %v.", m.BMCSecretName, err).WithFix("correct that Secret")
+	if login, err = bmc.MemberLogin(&secret); err != nil {
+		return address, login, preflight.Failed.Because("The Secret %s %v.", m.BMCSecretName, err).WithFix("correct that Secret")
+	}
+	return address, login, preflight.Result{Status: preflight.Passed}
+}
+
+func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, m v1alpha1.MemberStatus) preflight.Result {
+	address, login, result := p.readLogin(ctx, plane, m)
+	if result.Status != preflight.Passed {
+		return result
 	}
 	if r := p.checkPath(ctx, address.Service, address.Path(), login.Authorization()); r.Status != preflight.Passed {
 		return r

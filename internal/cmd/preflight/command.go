@@ -38,7 +38,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	o := preflightFlags{maxSize: resource.QuantityValue{Quantity: resource.MustParse("100Gi")}}
 	cmd := &cobra.Command{
 		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
-		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso -o json"),
+		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json"),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if err := o.complete(cmd, factory); err != nil {
 				return cmdutil.UsageError(err)
@@ -60,8 +60,10 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
 	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
+	flags.BoolVar(&o.Rehearsal.Enabled, "rehearse", false, "boot --iso on a temporary member through its BMC, as an installer would")
+	flags.DurationVar(&o.Rehearsal.Timeout, "rehearsal-timeout", 5*time.Minute, "`TIME` limit per step of the rehearsal")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
-		Changes:   func() bool { return o.Latency.Image != "" },
+		Changes:   func() bool { return o.Latency.Image != "" || o.Rehearsal.Enabled },
 		Namespace: func(*cmdutil.Connection) string { return "" }, // the file may name another, which Admit's dry run covers
 		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
 			return o.run(ctx, cmd, connection)
@@ -71,12 +73,17 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 
 // complete validates the flags and reads the files that they name.
 func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) error {
-	if o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters {
+	switch {
+	case o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters:
 		return fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
-	}
-	if o.Latency.Parallel < 0 || o.Latency.Timeout <= 0 {
+	case o.Latency.Parallel < 0 || o.Latency.Timeout <= 0:
 		return errors.New("--latency-parallel and --latency-timeout must be positive")
+	case o.Rehearsal.Timeout <= 0:
+		return errors.New("--rehearsal-timeout must be positive")
+	case o.Rehearsal.Enabled && !cmdutil.IsHTTPURL(o.ISO):
+		return errors.New("--rehearse needs --iso with an http or https URL, without credentials, that the cluster can download")
 	}
+	o.Rehearsal.Progress = cmdutil.Progress(func(line string) { cmd.PrintErrln("rehearsal: " + line) })
 	certificates, err := o.clientCertificate.Load()
 	if err != nil {
 		return err

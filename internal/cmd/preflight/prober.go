@@ -23,6 +23,7 @@ type Options struct {
 	ISO        string
 	ISOMaxSize int64
 	Latency    LatencyOptions
+	Rehearsal  RehearsalOptions
 }
 
 // Prober checks a control plane from the local machine.
@@ -49,6 +50,9 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 	}
 	if p.Latency.Image != "" {
 		report.Add("storage-latency", p.checkLatency(ctx, plane, facts)...)
+	}
+	if p.Rehearsal.Enabled {
+		report = append(report, p.rehearse(ctx, plane)...)
 	}
 	return append(facts.Check(), report...), ctx.Err()
 }

@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"net/url"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -58,7 +57,7 @@ func (f *imageFlags) validate(factory cmdutil.Factory, cmd *cobra.Command) error
 		return errors.New("--iso is required")
 	case f.isURL() && bootimage.LacksBrackets(f.iso):
 		return fmt.Errorf("--iso: %s", bootimage.BracketsHint)
-	case f.isURL() && !isHTTPURL(f.iso):
+	case f.isURL() && !cmdutil.IsHTTPURL(f.iso):
 		return errors.New("--iso must be the path of a file, or an http or https URL without credentials; for a login, use --iso-username")
 	case !f.isURL() && f.source != sourceFlags{}:
 		return errors.New("--iso-username, --iso-password-file and --iso-insecure apply only if --iso is a URL")
@@ -66,12 +65,6 @@ func (f *imageFlags) validate(factory cmdutil.Factory, cmd *cobra.Command) error
 		return errors.New("--uploadproxy-url and --uploadproxy-ca-file apply only if --iso is a file")
 	}
 	return f.source.load(factory, cmd)
-}
-
-// isHTTPURL rejects a URL with credentials.
-func isHTTPURL(text string) bool {
-	u, err := url.Parse(text)
-	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && u.User == nil
 }
 
 // open checks that a file is an image and that the user can upload it. It changes nothing, but may ask for a password.

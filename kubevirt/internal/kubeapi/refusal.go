@@ -10,6 +10,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -88,7 +89,7 @@ func IsFailedPrecondition(err error) bool {
 
 // IsQuotaExceeded reports whether a ResourceQuota has refused an object. err may be nil.
 func IsQuotaExceeded(err error) bool {
-	return err != nil && strings.Contains(err.Error(), "exceeded quota")
+	return err != nil && quota.IsExceeded(err.Error())
 }
 
 // statusOf returns 0 and "" unless err is a response of the API server.

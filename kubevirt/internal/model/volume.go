@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -112,7 +113,7 @@ func (v *Volume) quotaError() *Condition {
 		return nil
 	}
 	for _, c := range []*Condition{v.Bound, v.Running} {
-		if c != nil && (c.Reason == ReasonQuotaExceeded || strings.Contains(c.Message, "exceeded quota")) {
+		if c != nil && (c.Reason == ReasonQuotaExceeded || quota.IsExceeded(c.Message)) {
 			return c
 		}
 	}
