@@ -181,9 +181,9 @@ func TestCommandsRecognizeTheSimulator(t *testing.T) {
 	f, flag := cmdutil.Factory{Env: noEnv}, kubeconfigFlag(t, cluster)
 	require.Regexp(t, "^Passed +simulator: .*\nPassed +kubevirt: .*\nPassed +cdi: .*\n$", requireLine(t, f, "doctor --strict"+flag, cmdutil.ExitOK))
 	require.Contains(t, requireLine(t, f, "list"+flag, cmdutil.ExitFailure), "export lines")
-	for _, line := range []string{"power status prod", "snippets abi prod"} {
+	for line, advice := range map[string]string{"power status prod": "select VMs with vm/NAME", "snippets abi prod": "snippets needs a real cluster"} {
 		out := requireLine(t, f, line+" -n cp1"+flag, cmdutil.ExitFailure)
-		require.Contains(t, out, "the simulator has no controller")
+		require.Regexp(t, "the simulator has no controller.*"+advice, out)
 		require.NotContains(t, out, "install KubeVirt")
 	}
 }

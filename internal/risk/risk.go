@@ -62,7 +62,7 @@ var (
 // catalog holds the parts of each risk that are the same for all systems.
 var catalog = map[ID]Risk{
 	DiskDeleted:         {Actions: endingTheVMI, Consent: "Lose the disk that is being deleted"},
-	QuorumLoss:          {Actions: disrupting, Consent: "Take the control plane down"},
+	QuorumLoss:          {Actions: disrupting, Consent: "Break quorum"},
 	DataOverwritten:     {Actions: booting, Consent: "Overwrite any data on the disks"},
 	GuestRunning:        {Actions: booting, Consent: "Restart the guest"},
 	InstallerNeedsImage: {Actions: []Action{Eject}, Consent: "Take the image from the installer"},

@@ -100,6 +100,12 @@ randomTest('a value in an audit entry cannot pass for another field or action', 
   assert.equal(requestText(request), `Set asset tag to “${tag}”, Secure Boot to on`);
 });
 
+test('a dry run is not logged as a boot that overwrites data', () => {
+  const request = 'POST /redfish/v1/Systems/cp1.vm-1/Actions/Oem/KubeVirt.BootImage overwriteData="true"';
+  assert.equal(requestText(request), 'Boot an image, overwriting data');
+  assert.equal(requestText(`${request} dryRun="true"`), 'Check an image, without booting it');
+});
+
 randomTest('a login moves out of an image URL unchanged', (random) => {
   const [UserName, Password] = [`u${random.text(printable)}`, random.text(printable)];
   const rest = `images.example.test/${random.text(printable)}`;

@@ -25,7 +25,8 @@ const (
 
 // BMCHelp ends the description of each command that works with BMC credentials alone.
 const BMCHelp = "The server, its certificate and a login are found through the kubeconfig, unless flags give them.\n" +
-	"Without a kubeconfig, give --bmc-url and --username, or set $" + URLVariable + " and $" + UsernameVariable + "."
+	"Without a kubeconfig, give --bmc-url and --username, or set $" + URLVariable + " and $" + UsernameVariable + ".\n" +
+	"Beside those, $" + CAFileVariable + " and $" + InsecureVariable + " stand for --ca-file and --insecure."
 
 // urlFromEnvironment returns "" if the command line says where to connect, or as whom in Kubernetes.
 func (f Factory) urlFromEnvironment(cmd *cobra.Command) string {

@@ -31,7 +31,7 @@ type LoginFlags struct {
 func (f *LoginFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringVarP(&f.login.Username, "username", "u", "", "`NAME` of the BMC user")
-	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the user's password")
+	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the user's password (default: $"+PasswordVariable+", or a prompt)")
 	flags.StringVar(&f.tokenFile, "token-file", "", "`FILE` with a Kubernetes token, instead of --username")
 }
 

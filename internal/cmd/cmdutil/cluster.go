@@ -74,7 +74,10 @@ func (c ClusterCommand) run(ctx context.Context, cmd *cobra.Command, connection 
 	}
 	err := c.Run(ctx, connection, args)
 	if meta.IsNoMatchError(err) && install.IsSimulator(ctx, connection.Client) {
-		return errors.New("the simulator has no controller or its CRDs; select VMs with vm/NAME or --selector, or use a real cluster")
+		if c.BMC != nil {
+			return errors.New("the simulator has no controller or its CRDs; select VMs with vm/NAME or --selector, or use a real cluster")
+		}
+		return errors.New("the simulator has no controller or its CRDs, so " + cmd.Name() + " needs a real cluster")
 	}
 	return err
 }

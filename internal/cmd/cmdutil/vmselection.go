@@ -34,7 +34,7 @@ func BareVMNames(names ...string) VMArguments {
 // Select returns at least one VM. It sets c.Namespace to that of a system ID.
 func (a VMArguments) Select(ctx context.Context, cmd *cobra.Command, c *Connection, finder *bmcaccess.Finder) ([]bmcaccess.Target, error) {
 	if !a.areBare {
-		return finder.Require(ctx, a.Selection, c.Namespace)
+		return requireVMs(ctx, finder, a.Selection, c.Namespace)
 	}
 	var names []string
 	var namespace string
@@ -49,7 +49,18 @@ func (a VMArguments) Select(ctx context.Context, cmd *cobra.Command, c *Connecti
 		names, namespace = append(names, vm.Name), vm.Namespace
 	}
 	c.Namespace = namespace
-	return finder.Require(ctx, bmcaccess.Selection{Names: names}, namespace)
+	return requireVMs(ctx, finder, bmcaccess.Selection{Names: names}, namespace)
+}
+
+// requireVMs adds a hint if a VM is not found whose name reads like a system ID.
+func requireVMs(ctx context.Context, finder *bmcaccess.Finder, s bmcaccess.Selection, namespace string) ([]bmcaccess.Target, error) {
+	vms, err := finder.Require(ctx, s, namespace)
+	if bmcaccess.IsUnavailable(err) && len(s.Names) == 1 {
+		if idNamespace, name, _ := strings.Cut(s.Names[0], "."); idNamespace != "" && name != "" {
+			return nil, fmt.Errorf("%w; if %s is a system ID, write vm/%s -n %s", err, s.Names[0], name, idNamespace)
+		}
+	}
+	return vms, err
 }
 
 // resolveVM tells a system ID from the name of a VM that has a dot. required is the value of --namespace, or "".

@@ -28,7 +28,7 @@ func TestOnATerminalOnlyYesAcceptsTheRisks(t *testing.T) {
 		questions := s.answerWith(func() string { return answer })
 		require.Contains(t, s.run(t, "power off --force prod-0 prod-1"), "error: nothing was changed")
 		require.Len(t, *questions, 1)
-		require.Regexp(t, `^prod-0, prod-1: The control plane has no quorum.*\nTake the control plane down\? \[y/N\] $`, (*questions)[0])
+		require.Regexp(t, `^prod-0, prod-1: The control plane has no quorum.*\nBreak quorum\? \[y/N\] $`, (*questions)[0])
 	}
 	require.Zero(t, s.writes.Load())
 
@@ -84,11 +84,13 @@ func TestEveryUnambiguousNameOfAVMIsAccepted(t *testing.T) {
 	require.Contains(t, s.run(t, "power off plain"), "plain: Off\n")
 	s.writes.Store(0)
 	for line, want := range map[string]string{
-		"off vm/default.plain":         "not found",
+		"off vm/default.plain":         "if default.plain is a system ID, write vm/plain -n default",
+		"off default.plian":            `"plian" not found`,
+		"off plian":                    "is no VM that you may see, and no control plane",
 		"off vcp/plain --all":          "not found",
 		"off plain --all":              "not found",
 		"off plain --member plain":     "not found",
-		"off default.plain -n other":   "is no VM that you may see, and no control plane",
+		"off default.plain -n other":   "write vm/plain -n default",
 		"off default/plain -n other":   "is not in the namespace other",
 		"off default.plain other.copy": "are in different namespaces",
 		"off prod":                     "requires --member, or --all",

@@ -2,7 +2,6 @@ package vm
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -68,8 +67,6 @@ func selectMembers(ctx context.Context, c client.Reader, s members.Selection) (s
 func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s members.Selection) ([]bmcaccess.Target, error) {
 	visible, size, err := finder.SelectMembers(ctx, s.Namespace, s.Name)
 	switch {
-	case errors.Is(err, bmcaccess.ErrNoNamespace): // a system ID has its own
-		return nil, noPlaneError{err}
 	case err != nil:
 		return nil, err
 	case len(visible) == 0:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -55,7 +56,7 @@ func (f *targetFlags) parseArguments(cmd *cobra.Command, args []string) (err err
 	if args, err = cmdutil.TakeNamespace(cmd, args); err != nil {
 		return err
 	}
-	mayBePlane := len(args) == 1 && !cmdutil.VMType.IsTypeOf(args[0]) && !cmd.Flags().Changed("selector")
+	mayBePlane := len(args) == 1 && !namesVM(args[0]) && !cmd.Flags().Changed("selector")
 	if mayBePlane && args[0] != "" {
 		if f.plane, err = cmdutil.ControlPlaneType.Name(args[0]); err != nil {
 			return fmt.Errorf("%w, or vm/NAME", err)
@@ -67,6 +68,12 @@ func (f *targetFlags) parseArguments(cmd *cobra.Command, args []string) (err err
 		return errors.New(cmd.Name() + " requires the name of one control plane, the names of VMs, or --selector")
 	}
 	return err
+}
+
+// namesVM reports whether arg cannot be a control plane, whose name has no dot.
+func namesVM(arg string) bool {
+	isBareWithDot := !strings.Contains(arg, "/") && strings.Contains(arg, ".")
+	return isBareWithDot || cmdutil.VMType.IsTypeOf(arg)
 }
 
 func (f *targetFlags) validateFlags(cmd *cobra.Command) error {
@@ -129,7 +136,7 @@ func (f *targetFlags) selectVMs(ctx context.Context, cmd *cobra.Command, c *cmdu
 	}
 	asVM := cmdutil.BareVMNames(f.plane)
 	selected, vmErr := asVM.Select(ctx, cmd, c, finder)
-	if bmcaccess.IsUnavailable(vmErr) && !errors.Is(vmErr, bmcaccess.ErrNoNamespace) {
+	if bmcaccess.IsUnavailable(vmErr) {
 		return nil, fmt.Errorf("%s is no VM that you may see, and no control plane: %w", f.plane, err)
 	}
 	f.plane, f.vms = "", asVM

@@ -47,7 +47,9 @@ const phrases = [
   [
     /BootImage$/,
     (details) =>
-      `Boot ${image(details)}${details.overwriteData === 'true' ? ', overwriting data' : ''}${details.dryRun === 'true' ? ' (dry run)' : ''}`,
+      details.dryRun === 'true'
+        ? `Check ${image(details)}, without booting it`
+        : `Boot ${image(details)}${details.overwriteData === 'true' ? ', overwriting data' : ''}`,
   ],
   [/^DELETE .*\/TaskMonitors\//, () => 'Cancel a task'],
   [/(\w+)\/Actions\/VirtualMedia\.InsertMedia$/, (details, device) => `Insert ${image(details)} into the ${device}`],

@@ -176,6 +176,7 @@ function systemRow(row, fleet, withPhase) {
   );
   const cell = (/** @type {import('./dom.js').Child} */ value) => el('td', {}, ui.orDash(value));
   const member = fleet.members.get(system.Id);
+  const phase = member ? phaseState(member, system) : unread(member);
   const media = mediaText(fleet.media.get(system.Id));
   const boot = bootState(fleet.boots.get(id));
   return el(
@@ -184,7 +185,7 @@ function systemRow(row, fleet, withPhase) {
     name,
     cell(ui.powerState(system.PowerState)),
     cell(ui.healthState(system.Status.Health)),
-    withPhase && el('td', { class: 'phase' }, ui.orDash(group && (member ? phaseState(member) : unread(member)))),
+    withPhase && el('td', { class: 'phase' }, ui.orDash(group && phase)),
     cell(system.Oem.KubeVirt.Node),
     cell(addressLines(system.Oem.KubeVirt)),
     cell(boot ? el('div', {}, media && el('div', {}, media), boot) : media),

@@ -24,8 +24,12 @@ const quorumStates = {
   Unknown: ['Quorum unknown', 'warning'],
 };
 
-/** @param {Member} member */
-export function phaseState({ Phase }) {
+/**
+ * A member can pass its checks while its system is critical, as when a disk is being deleted.
+ * @param {Member} member @param {import('./redfish.js').System} system
+ */
+export function phaseState({ Phase }, system) {
+  if (Phase === 'Healthy' && system.Status.Health === 'Critical') return ui.state('At risk', 'warning');
   return ui.state(Phase, phaseTones[Phase] ?? 'warning');
 }
 
@@ -45,7 +49,7 @@ export function memberLine(system) {
     'div',
     { class: 'toolbar wide', role: 'status', 'aria-label': 'Control plane', 'data-key': 'member' },
     el('span', {}, el('span', { class: 'muted' }, 'Member of '), link),
-    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member)),
+    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member, system)),
     quorumState(Member),
   );
 }
