@@ -39,6 +39,9 @@ func (r Release) version() string { return releases[r].version }
 // optionalGates are what [Options.Gates] turns on or off.
 var optionalGates = []string{"RebootPolicy", "DeclarativeHotplugVolumes"}
 
+// requiredGates let the tests take snapshots, and name networks although the lab has no Multus.
+var requiredGates = []string{"Snapshot", "ExternalNetResourceInjection"}
+
 // gates returns the feature gates that the KubeVirt object lists as enabled and as disabled.
 func (r Release) gates(optional bool) (enabled, disabled []string) {
 	switch hasDefaults := releases[r].hasDefaultGates; {
@@ -47,8 +50,8 @@ func (r Release) gates(optional bool) (enabled, disabled []string) {
 	case hasDefaults:
 		return []string{}, optionalGates
 	case optional:
-		return append([]string{"Snapshot"}, optionalGates...), []string{}
+		return slices.Concat(requiredGates, optionalGates), []string{}
 	default:
-		return []string{"Snapshot"}, []string{}
+		return requiredGates, []string{}
 	}
 }
