@@ -50,8 +50,8 @@ type Options struct {
 	// Fleet holds the initial objects. See DefaultFleet, ParseFleet and Generate.
 	Fleet Fleet
 	// KubeVirt is the release to simulate: "1.9" (default), "1.8" or "1.7". In 1.8 the feature gates RebootPolicy and
-	// DeclarativeHotplugVolumes are off by default. 1.7 silently drops the rebootPolicy field and keeps the
-	// RestartRequired condition until the VM stops.
+	// DeclarativeHotplugVolumes are off by default, and a forced restart deletes the launcher pod. 1.7 also drops the
+	// rebootPolicy field silently, and keeps the RestartRequired condition until the VM stops.
 	KubeVirt string
 	// CDI is the release to simulate: "1.66" (default), "1.65" or "1.64". 1.65 drops insecureSkipVerify from HTTP
 	// sources, and 1.64 also drops checksum.

@@ -45,6 +45,7 @@ func TestLifecycle(t *testing.T) {
 		"Halted deletes the VMI":                            runStrategyPatched,
 		"Halted to Always while stopping creates a new VMI": strategyBackAndForth,
 		"a killed launcher pod is a failure":                launcherKilled,
+		"a forced restart does not wait for the guest":      forcedRestart,
 		"a deleted VM is Terminating until its guest stops": terminatingVM,
 	} {
 		s.row(name, func(s *testNS) { check(s, rowName(name)) })
@@ -407,6 +408,14 @@ func launcherKilled(s *testNS, name string) {
 	w := s.watch(vmis, byName(name))
 	require.Equal(s, 200, s.remove(pods, s.launcher(before).name(), object{"gracePeriodSeconds": 1}).code)
 	require.Equal(s, "Failed", waitFinalPhase(w))
+	s.eventually("replaced", "Always, Running; new VMI", func() string { return describe(s, name, vmSnapshot{vmi: before.uid()}) })
+}
+
+// forcedRestart shortens the VMI's grace period since KubeVirt 1.9, and deletes the launcher pod before.
+func forcedRestart(s *testNS, name string) {
+	s.createVM(name, vmSpec{grace: 3600, behaviour: map[string]string{guest.KeyIgnoreACPI: "true"}})
+	before := s.waitRunning(name)
+	require.Equal(s, "202", s.callVerb(name, "restart grace 0"))
 	s.eventually("replaced", "Always, Running; new VMI", func() string { return describe(s, name, vmSnapshot{vmi: before.uid()}) })
 }
 

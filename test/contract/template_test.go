@@ -71,7 +71,7 @@ func TestGateDisabledLater(t *testing.T) {
 		t.Skip("it would disturb other users of this lab")
 	}
 	s := newNamespace(t, b)
-	for _, name := range []string{"vm", "vmi"} {
+	for _, name := range []string{"vm", "vmi", "restarted"} {
 		s.createVM(name, vmSpec{cd: emptyTray})
 		s.waitRunning(name)
 	}
@@ -83,12 +83,17 @@ func TestGateDisabledLater(t *testing.T) {
 	s.row("an empty tray in the template blocks a stop", func(s *testNS) {
 		require.Equal(s, deniedWrapped+"DeclarativeHotplugVolumes feature gate not enabled, cannot define an empty CD-ROM disk", s.callVerb("vm", "stop"))
 	})
-	s.row("an empty tray in the VMI blocks only a forced stop or restart", func(s *testNS) {
-		s.merge(vms, "vmi", templatePatch(object{"spec": object{"domain": object{"devices": object{"disks": vmSpec{}.disks()}}}}))
-		const want = wrapped + `"virtualmachineinstances-update-validator.kubevirt.io" denied the request: mismatch between volumes declared (1) and required (2)`
-		require.Equal(s, want, s.callVerb("vmi", "stop grace 0"))
-		require.Equal(s, want, s.callVerb("vmi", "restart grace 0"))
+	withoutTray := templatePatch(object{"spec": object{"domain": object{"devices": object{"disks": vmSpec{}.disks()}}}})
+	const denied = wrapped + `"virtualmachineinstances-update-validator.kubevirt.io" denied the request: mismatch between volumes declared (1) and required (2)`
+	s.row("an empty tray in the VMI blocks a stop only if that is forced", func(s *testNS) {
+		s.merge(vms, "vmi", withoutTray)
+		require.Equal(s, denied, s.callVerb("vmi", "stop grace 0"))
 		require.Equal(s, "202", s.callVerb("vmi", "stop"))
+	})
+	s.row("an empty tray in the VMI blocks a forced restart since 1.9", func(s *testNS) {
+		s.merge(vms, "restarted", withoutTray)
+		want := map[string]string{"1.8": "202", "1.9": denied}[harness.KubeVirtRelease()]
+		require.Equal(s, want, s.callVerb("restarted", "restart grace 0"))
 	})
 }
 

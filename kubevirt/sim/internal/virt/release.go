@@ -35,6 +35,8 @@ type kubeVirtRelease struct {
 	missingFields  map[reflect.Type][]string
 	// keepsRestartRequired means that only stopping the VM clears the RestartRequired condition.
 	keepsRestartRequired bool
+	// restartDeletesPod means that a forced restart deletes the launcher pod, and leaves the VMI's grace period as it is.
+	restartDeletesPod bool
 }
 
 type cdiRelease struct {
@@ -46,9 +48,10 @@ type cdiRelease struct {
 var (
 	kubeVirtReleases = []kubeVirtRelease{
 		{version: "v1.9.0", built: "2026-07-28T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false}},
-		{version: "v1.8.0", built: "2026-03-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: false, DeclarativeHotplugGate: false, HotplugGate: false}},
+		{version: "v1.8.0", built: "2026-03-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: false, DeclarativeHotplugGate: false, HotplugGate: false},
+			restartDeletesPod: true},
 		{version: "v1.7.0", built: "2025-11-01T00:00:00Z", gates: map[string]bool{DeclarativeHotplugGate: false, HotplugGate: false},
-			missingFields: map[reflect.Type][]string{reflect.TypeFor[kubevirtv1.DomainSpec](): {"rebootPolicy"}}, keepsRestartRequired: true},
+			missingFields: map[reflect.Type][]string{reflect.TypeFor[kubevirtv1.DomainSpec](): {"rebootPolicy"}}, keepsRestartRequired: true, restartDeletesPod: true},
 	}
 	cdiReleases = []cdiRelease{
 		{version: "v1.66.0"},

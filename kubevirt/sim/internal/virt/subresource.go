@@ -142,6 +142,16 @@ func (req *request) conflict(kind, format string, args ...any) error {
 
 func (req *request) dryRun() bool { return len(req.body.DryRun) > 0 }
 
+// deleteLauncher does nothing unless the pod is running.
+func (req *request) deleteLauncher(graceSeconds int64) error {
+	pod, err := req.virt.launcher(req.vmi)
+	if err != nil || pod == nil || pod.Status.Phase != corev1.PodRunning || req.dryRun() {
+		return err
+	}
+	_, _, err = req.virt.Store.Delete(resource.Pods, keyOf(pod), metav1.DeleteOptions{GracePeriodSeconds: &graceSeconds})
+	return ignoreNotFound(err)
+}
+
 func (req *request) setGrace(seconds int64) error {
 	if req.vmi == nil || req.vmi.IsFinal() {
 		return nil

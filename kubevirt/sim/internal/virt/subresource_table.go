@@ -190,18 +190,19 @@ func requestStop(req *request) error {
 
 // requestRestart queues a stop and a start. A forced restart uses the shortest safe grace period, one second.
 func requestRestart(req *request) error {
-	if req.body.GracePeriodSeconds != nil {
+	isForced, deletesPod := req.body.GracePeriodSeconds != nil, req.virt.Release.kubeVirt.restartDeletesPod
+	if isForced && !deletesPod {
 		if err := req.virt.admitGracePeriod(&req.vmi.Spec, 1); err != nil {
 			return internalError(err)
 		}
 	}
-	if err := req.queueStateChanges(req.stopRequest(), req.startRequest()); err != nil {
+	if err := req.queueStateChanges(req.stopRequest(), req.startRequest()); err != nil || !isForced {
 		return err
 	}
-	if req.body.GracePeriodSeconds != nil {
-		return req.setGrace(1)
+	if deletesPod {
+		return req.deleteLauncher(1)
 	}
-	return nil
+	return req.setGrace(1)
 }
 
 func rejectVM(text string) func(*request) error {
