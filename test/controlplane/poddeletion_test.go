@@ -46,8 +46,8 @@ func TestDrainThatDeletesPodsKeepsQuorum(t *testing.T) {
 	require.Nil(t, e.launcher("cp-0").DeletionTimestamp)
 	for _, user := range []string{
 		"system:kube-scheduler", "system:node:" + host, "system:serviceaccount:kube-system:generic-garbage-collector",
-		"system:serviceaccount:kubevirt:kubevirt-controller", "system:serviceaccount:kubevirt-redfish:kubevirt-redfish",
-		"system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller",
+		"system:serviceaccount:kubevirt:kubevirt-controller", "system:serviceaccount:kubevirt:kubevirt-apiserver", // for a forced restart, before KubeVirt 1.9
+		"system:serviceaccount:kubevirt-redfish:kubevirt-redfish", "system:serviceaccount:kubevirt-redfish:kubevirt-redfish-controller",
 	} {
 		e.kubectl("delete", "pod", pod.Name, "--dry-run=server", "--as="+user, "--as-group=system:masters").succeeds()
 	}

@@ -26,7 +26,7 @@ webhooks:
         expression: >-
           request.kind.kind != 'Pod' || !(
           ['system:node:', 'system:kube-', 'system:serviceaccount:kube-system:'].exists(prefix, request.userInfo.username.startsWith(prefix)) ||
-          request.userInfo.username.matches('^system:serviceaccount:[^:]+:(kubevirt-controller|kubevirt-redfish|kubevirt-redfish-controller)$'))
+          request.userInfo.username.matches('^system:serviceaccount:[^:]+:(kubevirt-apiserver|kubevirt-controller|kubevirt-redfish|kubevirt-redfish-controller)$'))
       - name: protected
         expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
       - name: own-crd
