@@ -15,7 +15,17 @@ function controlPlane(name, protection = 'Warn') {
   });
 }
 
+/** Puts the root disk on a DataVolume with the VM's name. @param {any} vm */
+function onDataVolume(vm) {
+  const { name } = vm.metadata;
+  const spec = { source: { blank: {} }, storage: { resources: { requests: { storage: '1Gi' } } } };
+  vm.spec.dataVolumeTemplates = [{ metadata: { name }, spec }];
+  vm.spec.template.spec.volumes[0] = { name: 'root', dataVolume: { name } };
+  return vm;
+}
+
 const fleet = [
+  onDataVolume(virtualMachine('cp1.disk-0', { controlPlane: 'disk', running: true })),
   ...controlPlane('refuse', 'Refuse'),
   ...['warn', 'late', 'sum', 'data', 'drain'].flatMap((name) => controlPlane(name)),
   virtualMachine('cp1.armed', { controlPlane: 'armed', running: true }),
@@ -103,6 +113,14 @@ describe('control planes', { concurrency: 2 }, () => {
     await link(page, 'warn').click();
     await page.getByRole('table').getByText('Quorum lost, 1 of 3 healthy').waitFor();
     await row(page, 'cp1.warn-1').getByText('Healthy').waitFor();
+  });
+
+  test('a member whose disk is being deleted is not shown as healthy', async (t) => {
+    await healthy('disk', 1);
+    await server.kubernetes('DELETE', '/apis/cdi.kubevirt.io/v1beta1/namespaces/cp1/datavolumes/disk-0');
+    const page = await openPage(t, server, { user: 'operator', route: '#/?q=disk' });
+    await row(page, 'cp1.disk-0').getByText('Critical').waitFor();
+    await row(page, 'cp1.disk-0').getByText('At risk').waitFor();
   });
 
   test('a member that goes down while the dialog is open makes it ask again', async (t) => {
