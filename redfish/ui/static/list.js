@@ -176,7 +176,7 @@ function systemRow(row, fleet, withPhase) {
   );
   const cell = (/** @type {import('./dom.js').Child} */ value) => el('td', {}, ui.orDash(value));
   const member = fleet.members.get(system.Id);
-  const phase = member ? phaseState(member, system) : unread(member);
+  const phase = member ? phaseState(member, system.Status.Health) : unread(member);
   const media = mediaText(fleet.media.get(system.Id));
   const boot = bootState(fleet.boots.get(id));
   return el(

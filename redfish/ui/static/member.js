@@ -26,10 +26,10 @@ const quorumStates = {
 
 /**
  * A member can pass its checks while its system is critical, as when a disk is being deleted.
- * @param {Member} member @param {import('./redfish.js').System} system
+ * @param {Member} member @param {string | null} [systemHealth]
  */
-export function phaseState({ Phase }, system) {
-  if (Phase === 'Healthy' && system.Status.Health === 'Critical') return ui.state('At risk', 'warning');
+export function phaseState({ Phase }, systemHealth) {
+  if (Phase === 'Healthy' && systemHealth === 'Critical') return ui.state('At risk', 'warning');
   return ui.state(Phase, phaseTones[Phase] ?? 'warning');
 }
 
@@ -49,7 +49,7 @@ export function memberLine(system) {
     'div',
     { class: 'toolbar wide', role: 'status', 'aria-label': 'Control plane', 'data-key': 'member' },
     el('span', {}, el('span', { class: 'muted' }, 'Member of '), link),
-    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member, system)),
+    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member, system.Status.Health)),
     quorumState(Member),
   );
 }
