@@ -111,6 +111,14 @@ func TestLabGuidesRehearsal(t *testing.T) {
 		report := s.rehearse(t, 3, "bmc: {url: 'https://"+guideHost+":1'}")
 		require.Regexp(t, `Failed +rehearsal-login: The BMC is unreachable: .*\n +fix: set spec.bmc.url .*\n(NotChecked +rehearsal-.*\n){5}Passed`, report)
 	})
+	t.Run("no external address", func(t *testing.T) {
+		report := s.rehearse(t, 3, "bmc: {url: 'https://kubevirt-redfish.kubevirt-redfish.svc:8443'}")
+		require.Regexp(t, `Failed +rehearsal-login: .* only reachable inside .*\n +fix: .*expose.type`, report)
+	})
+	t.Run("a download that fails", func(t *testing.T) {
+		other := stage{iso: serveImages(t).URL + "/vanishing.iso", caFile: s.caFile}
+		require.Regexp(t, `Failed +rehearsal-power-on: .*404`, other.rehearse(t, 3, "", shortSteps))
+	})
 	t.Run("a quota", func(t *testing.T) {
 		plant(t, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: disks}, spec: {hard: {persistentvolumeclaims: '1'}}}")
 		require.Regexp(t, `(?s)Failed +rehearsal-.*exceeded quota: disks.*fix: raise that ResourceQuota\nNotChecked`, s.rehearse(t, 3, "", shortSteps))
@@ -133,6 +141,14 @@ func TestLabGuidesRehearsal(t *testing.T) {
 		require.NoError(t, command.Signal(os.Interrupt))
 		require.NotZero(t, command.Exit(t))
 		require.Equal(t, before, namespaceContent(t), command.Text())
+		require.Regexp(t, `(?s)Passed +rehearsal-login: .*NotChecked +rehearsal-power-off: .*Passed +rehearsal-cleanup: `, command.Out.String())
+	})
+	t.Run("a second rehearsal ends the first", func(t *testing.T) {
+		before, first := namespaceContent(t), s.startImport(t)
+		second := s.start(t, "")
+		require.Contains(t, first.Finish(t, 3), "perhaps by another rehearsal")
+		require.Zero(t, second.ExitWithin(t, 3*harness.Timeout), second.Text())
+		require.Equal(t, before, namespaceContent(t))
 	})
 	t.Run("nothing remains after a kill and a second run", func(t *testing.T) {
 		before := namespaceContent(t)

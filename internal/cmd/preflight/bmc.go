@@ -113,11 +113,12 @@ func (p *Prober) checkPath(ctx context.Context, service bmc.Service, path, autho
 		return preflight.Failed.Because("%s: %s.", service.URL(path), strings.TrimSuffix(err.Error(), ".")).
 			WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
 	case bmc.IsUntrusted(err):
-		return preflight.Failed.Because("%v.", err).WithFix("serve a certificate for that name, and pass its CA to the installer and --ca-file")
+		return preflight.Failed.Because("%v.", err).WithFix("serve a certificate for that name (see server.tls.hosts), and pass its CA to the installer and --ca-file")
 	case bmc.IsHandshakeRefused(err):
 		return preflight.Failed.Because("%v.", err).WithFix("if the server requires a client certificate, pass one to the installer, --client-cert and --client-key")
 	case bmc.IsInCluster(service.Hostname()):
-		return preflight.NotChecked.Because("%s is only reachable inside the hosting cluster.", service).WithFix(fixBMCURL)
+		return preflight.NotChecked.Because("%s is only reachable inside the hosting cluster.", service).
+			WithFix("expose the server with the chart value expose.type, or " + fixBMCURL)
 	default:
 		return preflight.Failed.Because("The BMC is unreachable: %v.", err).WithFix(fixBMCURL)
 	}

@@ -112,10 +112,11 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 	}
 	prober := Prober{Options: o.Options, Client: c.Client, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
 	report, err := prober.Run(ctx, plane)
-	if err != nil {
+	// An interrupted rehearsal still says what held it up, and whether it has cleaned up.
+	if err != nil && (!o.Rehearsal.Enabled || report == nil) {
 		return err
 	}
-	return o.Output.WriteReport(cmd.OutOrStdout(), report, o.Strict)
+	return cmp.Or(err, o.Output.WriteReport(cmd.OutOrStdout(), report, o.Strict))
 }
 
 func readManifest(path string, cmd *cobra.Command) (*unstructured.Unstructured, error) {

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
@@ -14,7 +15,8 @@ func (p *Prober) checkISO(ctx context.Context) (result preflight.Result, size in
 	sources := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
 	switch found, err := sources.Probe(ctx, imagesource.Source{URL: p.ISO, Roots: p.Roots}); {
 	case err != nil:
-		return preflight.Failed.Because("Failed to fetch the image: %s.", imagesource.Scrub(err.Error())).WithFix("correct the URL, or pass its CA with --ca-file"), 0
+		cause := strings.TrimSuffix(imagesource.Scrub(err.Error()), ".")
+		return preflight.Failed.Because("Failed to fetch the image: %s.", cause).WithFix("correct the URL or, if its certificate is not trusted, pass the CA with --ca-file"), 0
 	case found.Size == 0:
 		return preflight.Warning.Because("The image size is unknown.").WithFix("check that it fits datavolume.storage_size of the BMC server"), 0
 	case p.ISOMaxSize > 0 && found.Size > p.ISOMaxSize:

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"fmt"
 	"net"
 	"time"
 
@@ -51,8 +52,12 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 	if p.Latency.Image != "" {
 		report.Add("storage-latency", p.checkLatency(ctx, plane, facts)...)
 	}
+	report = append(facts.Check(), report...)
 	if p.Rehearsal.Enabled {
+		for _, failed := range report.With(preflight.Failed) { // so that nobody waits for a step that cannot pass
+			p.Rehearsal.Progress(fmt.Sprintf("going on although the check %s has failed: %s", failed.Check, failed.Reason))
+		}
 		report = append(report, p.rehearse(ctx, plane)...)
 	}
-	return append(facts.Check(), report...), ctx.Err()
+	return report, ctx.Err()
 }

@@ -22,7 +22,10 @@ type RehearsalOptions struct {
 	Progress func(line string)
 }
 
-const pollInterval = time.Second
+const (
+	pollInterval                 = time.Second
+	cleanupCheck preflight.Check = "rehearsal-cleanup"
+)
 
 // rehearsal boots the ISO on the only member of a temporary control plane, as Ironic would.
 type rehearsal struct {
@@ -49,14 +52,14 @@ type step struct {
 }
 
 func (r *rehearsal) steps() []step {
-	const runDoctor = "correct that, and check the installation with kubevirt-redfish doctor"
+	const runDoctor = "remove that cause, and check the installation with kubevirt-redfish doctor"
 	return []step{
 		{check: "rehearsal-create", activity: "create the VM", run: r.create, fix: runDoctor, isRequired: true},
 		{check: "rehearsal-login", activity: "log in to its BMC", run: r.logIn, fix: fixBMCURL, isRequired: true},
 		{check: "rehearsal-insert", activity: "insert the ISO", run: r.insert, fix: runDoctor, isRequired: true},
 		{
 			check: "rehearsal-power-on", activity: "import the ISO and start the VM", run: r.powerOn, isRequired: true,
-			fix: "correct that, or raise --rehearsal-timeout if the download is only slow",
+			fix: "remove that cause; if the ISO was still being downloaded, raise --rehearsal-timeout",
 		},
 		{check: "rehearsal-firmware", activity: "see the firmware start the ISO", run: r.awaitFirmware, fix: runDoctor},
 		{check: "rehearsal-reboot", activity: "check what a reboot would start", run: r.checkReboot, fix: runDoctor},
@@ -69,29 +72,25 @@ func (p *Prober) rehearse(ctx context.Context, like *v1alpha1.VirtualizedControl
 	r := &rehearsal{Prober: p, plane: rehearsalPlane(like)}
 	var obstacle preflight.Check
 	for _, s := range r.steps() {
-		if ctx.Err() != nil {
-			break
-		}
-		if obstacle != "" {
+		switch {
+		case ctx.Err() != nil:
+			report.Add(s.check, preflight.NotChecked.Because("The command was interrupted."))
+		case obstacle != "":
 			report.Add(s.check, preflight.NotChecked.Because("It needs %s to pass.", obstacle))
-			continue
-		}
-		result := r.runStep(ctx, s)
-		report.Add(s.check, result)
-		if s.isRequired && result.Status != preflight.Passed {
-			obstacle = s.check
+		default:
+			result := r.runStep(ctx, s)
+			if s.isRequired && result.Status != preflight.Passed {
+				// A rehearsal that boots nothing must not exit like one that has passed.
+				obstacle, result.Status = s.check, preflight.Failed
+			}
+			report.Add(s.check, result)
 		}
 	}
 	if r.session != nil {
 		r.session.CloseIdleConnections()
 	}
-
-	cleanup := step{check: "rehearsal-cleanup", activity: "delete the VM and its volumes", run: r.cleanUp, fix: r.deleteCommand()}
-	result := r.runStep(context.WithoutCancel(ctx), cleanup)
-	if ctx.Err() != nil && result.Status != preflight.Passed { // an interrupted command prints no report
-		r.progress(result.Reason + " Fix: " + result.Fix)
-	}
-	report.Add(cleanup.check, result)
+	cleanup := step{check: cleanupCheck, activity: "delete the VM and its volumes", run: r.cleanUp, fix: r.deleteCommand()}
+	report.Add(cleanup.check, r.runStep(context.WithoutCancel(ctx), cleanup))
 	return report
 }
 

@@ -1,13 +1,18 @@
 package preflight
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
@@ -28,8 +33,11 @@ func (r *rehearsal) explain(ctx context.Context, s step, err error) preflight.Re
 	if r.plane.UID == "" {
 		return result
 	}
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
 	defer cancel()
+	if current, err := r.readPlane(ctx); err == nil && r.isDeleted(current) && s.check != cleanupCheck {
+		return preflight.Failed.Because("Failed to %s: %v.", s.activity, errDeleted).WithFix("run one rehearsal at a time in a namespace")
+	}
 	found, _ := r.findObjects(ctx, objects{r.plane.UID: r.plane})
 	result.Detail = text.Join(r.warningsAbout(ctx, found), "; ", maxWarnings)
 	if quota.IsExceeded(result.Reason + result.Detail) {
@@ -58,17 +66,35 @@ func unboundEFIState(found objects) (state *corev1.PersistentVolumeClaim) {
 	return state
 }
 
-// warningsAbout returns the messages of the objects' warning Events.
-func (r *rehearsal) warningsAbout(ctx context.Context, found objects) (warnings []string) {
+// warningsAbout returns the last warning Event of each object that is not ready. Those that are have overcome theirs.
+func (r *rehearsal) warningsAbout(ctx context.Context, found objects) []string {
 	var events corev1.EventList
 	_ = r.Client.List(ctx, &events, client.InNamespace(r.plane.Namespace), client.MatchingFields{"type": corev1.EventTypeWarning})
+	slices.SortStableFunc(events.Items, func(a, b corev1.Event) int { return lastSeen(&a).Compare(lastSeen(&b)) })
+	last := map[types.UID]string{}
 	for i := range events.Items {
-		e := &events.Items[i]
-		// The control plane's own warnings repeat its conditions, or are about what a rehearsal leaves out.
-		if about := e.InvolvedObject; found[about.UID] != nil && about.UID != r.plane.UID {
-			warnings = append(warnings, fmt.Sprintf("%s %s: %s", about.Kind, about.Name, e.Message))
+		if about := events.Items[i].InvolvedObject; isWaiting(found[about.UID]) {
+			last[about.UID] = fmt.Sprintf("%s %s: %s", about.Kind, about.Name, events.Items[i].Message)
 		}
 	}
-	slices.Sort(warnings)
-	return slices.Compact(warnings)
+	return slices.Sorted(maps.Values(last))
+}
+
+// lastSeen covers both Event APIs.
+func lastSeen(e *corev1.Event) time.Time { return cmp.Or(e.LastTimestamp.Time, e.EventTime.Time) }
+
+// isWaiting is false for nil. It is false for the control plane too, whose warnings are about what a rehearsal leaves out.
+func isWaiting(o client.Object) bool {
+	switch o := o.(type) {
+	case *corev1.PersistentVolumeClaim:
+		return o.Status.Phase == corev1.ClaimPending
+	case *corev1.Pod:
+		return o.Status.Phase == corev1.PodPending || o.Status.Phase == corev1.PodFailed
+	case *kubevirtv1.VirtualMachineInstance:
+		return !o.IsRunning()
+	case *kubevirtv1.VirtualMachine:
+		return !o.Status.Created
+	default:
+		return false
+	}
 }

@@ -2,6 +2,7 @@ package preflight
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -53,8 +54,8 @@ func (r *rehearsal) observeProvisioning(ctx context.Context) (obstacle string, e
 	if err != nil {
 		return "", err
 	}
-	if current == nil || current.UID != r.plane.UID {
-		return "", fmt.Errorf("%s has been deleted, perhaps by another rehearsal", rehearsalName)
+	if r.isDeleted(current) {
+		return "", errDeleted
 	}
 	r.plane = current
 	switch provisioned := meta.FindStatusCondition(current.Status.Conditions, v1alpha1.Provisioned); {
@@ -67,6 +68,13 @@ func (r *rehearsal) observeProvisioning(ctx context.Context) (obstacle string, e
 	default:
 		return "", nil
 	}
+}
+
+var errDeleted = errors.New(rehearsalName + " has been deleted, perhaps by another rehearsal")
+
+// isDeleted takes a result of readPlane.
+func (r *rehearsal) isDeleted(current *v1alpha1.VirtualizedControlPlane) bool {
+	return current == nil || current.UID != r.plane.UID || current.DeletionTimestamp != nil
 }
 
 // readPlane returns nil if there is none.

@@ -26,9 +26,8 @@ const (
 	// firmwareDelay is how long the firmware may stay silent. Some never says anything.
 	firmwareDelay = 2 * time.Minute
 
-	drivePath  = "/VirtualMedia/Cd"
-	ejectPath  = drivePath + "/Actions/VirtualMedia.EjectMedia"
-	insertPath = drivePath + "/Actions/VirtualMedia.InsertMedia"
+	ejectPath  = "/VirtualMedia/Cd/Actions/VirtualMedia.EjectMedia"
+	insertPath = "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia"
 	resetPath  = "/Actions/ComputerSystem.Reset"
 
 	fixSerialLog = "set spec.template.spec.domain.devices.logSerialConsole to true, and check the server's permissions with kubevirt-redfish doctor"
@@ -37,20 +36,20 @@ const (
 // system holds what the rehearsal reads of a ComputerSystem.
 type system struct {
 	PowerState redfish.PowerState
-	Status     resourceStatus
-	Oem        struct{ KubeVirt risk.Report }
-}
-
-type resourceStatus struct {
-	Health     redfish.Health
-	Conditions []struct{ Message string }
-}
-
-func (s resourceStatus) messages() (all []string) {
-	for _, condition := range s.Conditions {
-		all = append(all, condition.Message)
+	Status     struct {
+		Health     redfish.Health
+		Conditions []struct{ Message string }
 	}
-	return all
+	Oem struct{ KubeVirt risk.Report }
+}
+
+// describe returns the messages of the system's conditions, which include those of an import.
+func (s *system) describe(otherwise string) string {
+	var messages []string
+	for _, condition := range s.Status.Conditions {
+		messages = append(messages, condition.Message)
+	}
+	return cmp.Or(strings.Join(messages, " "), otherwise)
 }
 
 // findRisk returns nil if the system does not have it.
@@ -147,12 +146,7 @@ func (r *rehearsal) powerOn(ctx context.Context) (preflight.Result, error) {
 		if s.PowerState == redfish.PowerOn {
 			return "", nil
 		}
-		var drive struct{ Status resourceStatus }
-		if err := r.session.Get(ctx, r.address.Path()+drivePath, &drive); err != nil {
-			return "", err
-		}
-		messages := slices.Compact(append(s.Status.messages(), drive.Status.messages()...))
-		obstacle := cmp.Or(strings.Join(messages, " "), "The VM is starting.")
+		obstacle := s.describe("The VM is starting.")
 		if hasGivenUp := s.PowerState == redfish.PowerOff && s.Status.Health != redfish.HealthOK; hasGivenUp {
 			return "", errors.New(obstacle)
 		}
@@ -228,7 +222,7 @@ func (r *rehearsal) powerOff(ctx context.Context) (preflight.Result, error) {
 		if s.PowerState == redfish.PowerOff {
 			return "", nil
 		}
-		return cmp.Or(strings.Join(s.Status.messages(), " "), "The VM is not off."), nil
+		return s.describe("The VM is not off."), nil
 	})
 	return preflight.Passed.Because("The BMC ejected the ISO, selected the disk and powered the VM off."), err
 }
