@@ -72,9 +72,14 @@ func DefaultCache() (string, error) {
 	return filepath.Join(dir, "kubevirt-redfish", "lab"), err
 }
 
+// Build is [Release.Build] for [DefaultRelease].
+func Build(ctx context.Context, source, cache string, progress io.Writer) (Built, error) {
+	return DefaultRelease.Build(ctx, source, cache, progress)
+}
+
 // Build compiles the programs module at source into a subdirectory of cache, named by a hash of its inputs. It reuses
 // an existing build. Concurrent builds are serialized.
-func Build(ctx context.Context, source, cache string, r Release, progress io.Writer) (Built, error) {
+func (r Release) Build(ctx context.Context, source, cache string, progress io.Writer) (Built, error) {
 	if err := r.validate(); err != nil {
 		return Built{}, err
 	}

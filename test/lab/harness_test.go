@@ -58,7 +58,7 @@ func startSuite(state string) error {
 		return err
 	}
 	ctx := context.Background() // there is no test yet
-	built, err := lab.Build(ctx, "programs", cache, lab.DefaultRelease, os.Stderr)
+	built, err := lab.Build(ctx, "programs", cache, os.Stderr)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net"
@@ -17,7 +18,7 @@ type Options struct {
 	PortBase int `json:"portBase"`
 	// Nodes is the number of simulated nodes, node-1, node-2 …
 	Nodes int `json:"nodes"`
-	// KubeVirt must be the release that the programs were built with.
+	// KubeVirt must be the release that the programs were built with. Empty means [DefaultRelease].
 	KubeVirt Release `json:"kubevirt"`
 	// Gates enables RebootPolicy and DeclarativeHotplugVolumes. Disable it to behave like an older KubeVirt.
 	Gates bool `json:"gates"`
@@ -51,6 +52,7 @@ func (o Options) isReal() bool { return o.Real != "" }
 
 // Validate returns an error if the options are invalid.
 func (o Options) Validate() error {
+	o.KubeVirt = cmp.Or(o.KubeVirt, DefaultRelease)
 	switch {
 	case o.State == "":
 		return errors.New("a state directory is required")

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,7 @@ func Up(ctx context.Context, dir string, o Options) (string, error) {
 	if err := o.Validate(); err != nil {
 		return "", err
 	}
+	o.KubeVirt = cmp.Or(o.KubeVirt, DefaultRelease)
 	timeout := startTimeout
 	if o.isReal() {
 		timeout, o.NodeGrace = realStartTimeout, max(o.NodeGrace, realNodeGrace)

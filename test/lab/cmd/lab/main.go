@@ -59,7 +59,7 @@ func (b *buildFlags) add(fs *flag.FlagSet) error {
 }
 
 func (b *buildFlags) run(ctx context.Context) (lab.Built, error) {
-	built, err := lab.Build(ctx, b.source, b.cache, lab.Release(b.release), os.Stderr)
+	built, err := lab.Release(b.release).Build(ctx, b.source, b.cache, os.Stderr)
 	if err == nil {
 		slog.Info("built", "dir", built.Dir, "cached", built.Cached, "wall", round(built.Wall), "cpu", round(built.CPU))
 	}
