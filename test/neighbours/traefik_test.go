@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"fmt"
+	"net"
 	"net/http"
 	"strings"
 	"testing"
@@ -37,6 +38,7 @@ func TestTraefikServesTheIngressWithTheManualsRecipe(t *testing.T) {
 	// Clients that have pinned the server's certificate must get it from Traefik too.
 	pinned := &tls.Config{RootCAs: x509.NewCertPool()}
 	require.True(t, pinned.RootCAs.AppendCertsFromPEM(c.secret(product, product+"-tls")["tls.crt"]))
+	c.waitForCertificate(pinned)
 	b.requireConsole(system, pinned)
 
 	events := b.streamEvents(pinned)
@@ -90,6 +92,17 @@ spec: {controller: traefik.io/ingress-controller}`)
 	c.shell.Run(c, "ip", "route", "replace", "local", "10.244.0.0/16", "dev", "lo")
 	c.start(nil, "traefik", "--providers.kubernetesingress", "--providers.kubernetescrd", "--global.checknewversion=false",
 		"--entrypoints.websecure.address=127.0.0.1:443", "--entrypoints.websecure.http.tls")
+}
+
+// waitForCertificate allows for Traefik's throttling, which can delay an Ingress's certificate by seconds after its route works.
+func (c *cluster) waitForCertificate(config *tls.Config) {
+	c.Helper()
+	var err error
+	harness.Eventually(c, func() bool {
+		var connection net.Conn
+		connection, err = (&tls.Dialer{Config: config}).DialContext(c.Context(), "tcp", ingressHost+":443")
+		return err == nil && connection.Close() == nil
+	}, "Traefik serves the server's certificate: %s", lazy(func() string { return fmt.Sprint(err) }))
 }
 
 // browser returns the client with an Origin, which the server compares with the Host that it receives.
