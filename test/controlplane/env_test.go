@@ -74,7 +74,7 @@ func newEnv(t testing.TB) *env {
 	if _, ok := installed.Load(e.lab); !ok {
 		e.lab.Install(t, baseManifests)
 		e.lab.Kubectl(t, "apply", "-f", "testdata/neighbours.yaml", "-f", "../../manifests/rbac/maintainer.yaml")
-		e.lab.Kubectl(t, "wait", "--for=condition=Established", "--timeout=3m", "crd", "--all")
+		e.lab.WaitForCRDs(t, "crd", "--all")
 		installed.Store(e.lab, true)
 	}
 	var err error

@@ -94,7 +94,7 @@ func prepareForGuides(t *testing.T) {
 	}
 	yieldShippedRole(t)
 	kubectl(t, "apply", "-f", "testdata/guide-crds.yaml")
-	kubectl(t, "wait", "--for=condition=Established", "--timeout", harness.Timeout.String(), "-f", "testdata/guide-crds.yaml")
+	lab.cluster.WaitForCRDs(t, "-f", "testdata/guide-crds.yaml")
 }
 
 func readGuide(t *testing.T, page string) string {

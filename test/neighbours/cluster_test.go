@@ -54,7 +54,7 @@ func (c *cluster) applyCRDs(paths ...string) {
 	c.Helper()
 	files := strings.Join(paths, ",")
 	c.kubectl("apply", "--server-side", "-f", files)
-	c.kubectl("wait", "--for=condition=Established", "-f", files)
+	c.lab.WaitForCRDs(c, "-f", files)
 }
 
 // createNamespace creates one that is deleted when the test ends.

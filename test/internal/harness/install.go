@@ -3,7 +3,10 @@ package harness
 import (
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 )
 
 const webhookConfiguration = "kubevirt-redfish-guard"
@@ -14,7 +17,22 @@ func (l *Lab) Install(t testing.TB, manifests string) {
 	// A webhook cannot have both the URL of RouteWebhooks and the Service of the manifest.
 	l.Kubectl(t, "delete", "validatingwebhookconfiguration", webhookConfiguration, "--ignore-not-found")
 	l.Kubectl(t, "apply", "-k", manifests, "--warnings-as-errors")
-	l.Kubectl(t, "wait", "--for=condition=Established", "--timeout", Timeout.String(), "-f", filepath.Join(manifests, "crd"))
+	l.WaitForCRDs(t, "-f", filepath.Join(manifests, "crd"))
+}
+
+// WaitForCRDs waits until the CRDs that the kubectl arguments select are established.
+func (l *Lab) WaitForCRDs(t testing.TB, selection ...string) {
+	t.Helper()
+	args := append([]string{"wait", "--for=condition=Established", "--timeout", Timeout.String()}, selection...)
+	Eventually(t, func() bool {
+		_, err := l.Shell(t).Output(t.Context(), Kubectl(t), args...)
+		// The conditions of a new CRD are null, on which kubectl fails instead of waiting.
+		if err != nil && strings.Contains(err.Error(), ".status.conditions accessor error") {
+			return false
+		}
+		require.NoError(t, err)
+		return true
+	}, "the CRDs get conditions")
 }
 
 // RouteWebhooks points the product's webhooks at address, because the lab has no Service networking.
