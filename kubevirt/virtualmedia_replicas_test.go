@@ -5,14 +5,18 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Admission runs before the API server notices that a name is taken. So the replica that comes second gets a rejection
@@ -57,6 +61,61 @@ func TestImportSurvivesTheRejectionOfAnObjectThatAnotherReplicaHasCreated(t *tes
 			release()
 			first.waitFor(t, "node-1", hasCDState(model.MediaReady))
 			require.Equal(t, redfish.TaskCompleted, first.taskState(t, task))
+		})
+	}
+}
+
+// A second import would take the disc from a guest that has started with the first.
+func TestSlowInsertKeepsTheSameImageThatAnotherRequestHasImportedMeanwhile(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct{ hasOlderImage, isLagging bool }{
+		"empty drive":              {},
+		"older image at the URL":   {hasOlderImage: true},
+		"DataVolume is not cached": {isLagging: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			images, s := startImageServer(t), startCluster(t)
+			fast, _ := s.startReplicaWith(t, loopbackMedia)
+			var slow *Backend
+			if tc.isLagging {
+				slow = s.startLaggingReplica(t)
+			} else {
+				slow, _ = s.startReplicaWith(t, loopbackMedia)
+			}
+			var size atomic.Int64
+			var holdsNextRequest atomic.Bool
+			released := make(chan struct{})
+			images.HandleFunc("/x.iso", func(w http.ResponseWriter, r *http.Request) {
+				if holdsNextRequest.Swap(false) {
+					select {
+					case <-released:
+					case <-t.Context().Done():
+					}
+				}
+				http.ServeContent(w, r, "x.iso", time.Time{}, strings.NewReader(isoContent[:size.Load()]))
+			})
+			image := images.URL + "/x.iso"
+			if tc.hasOlderImage {
+				size.Store(4096)
+				fast.requireOutcome(t, fast.insert(t, "node-0", image), redfish.TaskCompleted, "")
+			}
+
+			size.Store(8192)
+			holdsNextRequest.Store(true)
+			system := slow.node0(t)
+			var request errgroup.Group
+			var slowTask redfish.TaskID
+			request.Go(func() (err error) {
+				slowTask, err = system.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: image})
+				return err
+			})
+			poll.Until(t, func() bool { return !holdsNextRequest.Load() }, testwait.Timeout, time.Millisecond)
+			fast.requireOutcome(t, fast.insert(t, "node-0", image), redfish.TaskCompleted, "")
+			close(released)
+
+			require.NoError(t, request.Wait())
+			require.Empty(t, slowTask)
 		})
 	}
 }

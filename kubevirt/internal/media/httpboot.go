@@ -43,7 +43,7 @@ func (in *insertion) planHTTPBootImage(ctx context.Context, step plan.HTTPBootSt
 	} else if err != nil {
 		return nil, err
 	}
-	volume, err := in.attachedVolume(ctx)
+	volume, err := in.attachedVolume(ctx, in.m)
 	switch {
 	case err != nil:
 		return nil, err

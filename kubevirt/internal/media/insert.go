@@ -41,7 +41,7 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err := r.CheckCanImport(m.Namespace); err != nil {
 		return "", err
 	}
-	kind, volume, err := in.classify(ctx)
+	kind, volume, err := in.classify(ctx, m)
 	if err != nil {
 		return "", err
 	}
@@ -52,22 +52,22 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err != nil {
 		return "", err
 	}
-	if kind == plan.InsertUnchanged && !in.isOutdated(volume) && !in.needsVerification(m) {
+	if in.isSatisfied(m, kind, volume) {
 		return "", nil
 	}
 	if err := in.prepare(ctx, found); err != nil {
 		return "", err
 	}
-	return in.write(ctx, kind)
+	return in.write(ctx)
 }
 
 // classify returns the case of the request and the device's volume.
-func (in *insertion) classify(ctx context.Context) (plan.InsertCase, *model.Volume, error) {
-	kind, medium := plan.ClassifyInsert(in.m, in.device, in.Image), in.m.Medium(in.device)
+func (in *insertion) classify(ctx context.Context, m *model.Machine) (plan.InsertCase, *model.Volume, error) {
+	kind, medium := plan.ClassifyInsert(m, in.device, in.Image), m.Medium(in.device)
 	if kind != plan.InsertImport || medium.IsHTTPBootImage() {
-		return kind, in.m.Volume(in.device), nil
+		return kind, m.Volume(in.device), nil
 	}
-	volume, err := in.attachedVolume(ctx)
+	volume, err := in.attachedVolume(ctx, m)
 	if volume != nil {
 		kind = plan.InsertUnchanged
 	}
@@ -76,15 +76,15 @@ func (in *insertion) classify(ctx context.Context) (plan.InsertCase, *model.Volu
 
 // attachedVolume returns the volume that holds the requested image in the device, or nil. It looks for a volume that is
 // not cached live, since another replica may have just imported it.
-func (in *insertion) attachedVolume(ctx context.Context) (*model.Volume, error) {
-	medium := in.m.Medium(in.device)
+func (in *insertion) attachedVolume(ctx context.Context, m *model.Machine) (*model.Volume, error) {
+	medium := m.Medium(in.device)
 	if !medium.Is(model.MediaReady) || medium.Image != in.Image || medium.IsAdopted() || medium.IsCopied() {
 		return nil, nil
 	}
-	if volume := in.m.Volume(in.device); volume != nil {
+	if volume := m.Volume(in.device); volume != nil {
 		return volume, nil
 	}
-	volume, err := in.r.ReadVolume(ctx, in.m.Sibling(in.m.AttachedVolumeName(in.device, medium)))
+	volume, err := in.r.ReadVolume(ctx, m.Sibling(m.AttachedVolumeName(in.device, medium)))
 	if volume == nil || !volume.Deleted.IsZero() {
 		return nil, err
 	}
@@ -156,12 +156,17 @@ func (in *insertion) needsVerification(m *model.Machine) bool {
 	return in.Verify != nil && *in.Verify && m.Medium(in.device).Unverified && model.IsHTTPS(in.Image)
 }
 
+// isSatisfied reports whether the device already has the probed image, with the verification that the request demands.
+func (in *insertion) isSatisfied(m *model.Machine, kind plan.InsertCase, v *model.Volume) bool {
+	return kind == plan.InsertUnchanged && !in.isOutdated(m, v) && !in.needsVerification(m)
+}
+
 // isOutdated reports whether the inserted image must be imported again. Clients reuse URLs for new content, so that is also
 // done if the source is too slow for the comparison, unless it would take the disc from a guest unasked.
-func (in *insertion) isOutdated(v *model.Volume) bool {
+func (in *insertion) isOutdated(m *model.Machine, v *model.Volume) bool {
 	isComparable := v != nil && v.Fingerprint != ""
 	if isComparable && errors.Is(in.probed.doubt, imagesource.ErrTimeout) {
-		return in.Replace || !in.m.IsActive()
+		return in.Replace || !m.IsActive()
 	}
 	return imageChanged(v, in.probed.Fingerprint())
 }
@@ -197,8 +202,9 @@ func (in *insertion) numbered(m *model.Machine) model.Medium {
 	return next
 }
 
-// write stores the medium on the VM, from where the reconciler continues.
-func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redfish.TaskID, err error) {
+// write stores the medium on the VM, from where the reconciler continues. Each attempt classifies the request again, because
+// another one may have inserted the image meanwhile, and a second import would take the disc from the guest.
+func (in *insertion) write(ctx context.Context) (task redfish.TaskID, err error) {
 	err = in.r.Retry(ctx, in.m, func(m *model.Machine) (retry bool, err error) {
 		if err := plan.CheckMutable(m, in.device); err != nil {
 			return false, err
@@ -206,11 +212,13 @@ func (in *insertion) write(ctx context.Context, kind plan.InsertCase) (task redf
 		if reason := m.AttachBlocker(); reason != "" {
 			return false, plan.Conflict(reason)
 		}
-		if current := plan.ClassifyInsert(m, in.device, in.Image); current != kind {
-			var done bool
-			if task, done, err = in.earlyResult(m, current); done {
-				return false, err
-			}
+		kind, volume, err := in.classify(ctx, m)
+		if err != nil || in.isSatisfied(m, kind, volume) {
+			return false, err
+		}
+		var done bool
+		if task, done, err = in.earlyResult(m, kind); done {
+			return false, err
 		}
 		next := in.numbered(m)
 		if retry, err := in.createVolumeEarly(ctx, m, &next); err != nil {

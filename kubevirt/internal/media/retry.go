@@ -44,7 +44,7 @@ func asStartConflict(device redfish.MediaID, err error) error {
 func (r *Reconciler) retryImport(ctx context.Context, m *model.Machine, device redfish.MediaID, old *model.Medium) error {
 	request := redfish.Medium{Image: old.Image, Verify: old.RequestedVerify()}
 	in := &insertion{r: r, m: m, device: device, Medium: request, settings: r.settingsFor(m), distrusted: old.WasDistrusted()}
-	if volume, err := in.attachedVolume(ctx); volume != nil || err != nil {
+	if volume, err := in.attachedVolume(ctx, m); volume != nil || err != nil {
 		return err // the cache was behind
 	}
 	if err := in.prepareRetry(ctx, old); err != nil {
