@@ -38,7 +38,12 @@ type fakeMachine struct {
 	events    []redfish.PlatformEvent
 	eventsErr error
 	records   []redfish.ChangeRecord
+	insertion string // returned by VirtualCD
 }
+
+const fakeCD = "virtual-cd"
+
+func (m *fakeMachine) VirtualCD() (drive, insertion string) { return fakeCD, m.insertion }
 
 func (m *fakeMachine) RecordChange(record redfish.ChangeRecord) {
 	m.records = append(m.records, record)

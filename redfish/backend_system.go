@@ -32,6 +32,8 @@ type System struct {
 	Media        []VirtualMedia
 	Tasks        []Task
 	KubeVirt     KubeVirt
+
+	cd virtualCD // set by describe
 }
 
 // PowerState is Resource.PowerState.

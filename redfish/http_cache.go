@@ -1,8 +1,6 @@
 package redfish
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"strconv"
@@ -18,6 +16,8 @@ type response struct {
 	link    []string
 	version Version
 	zip     compressed
+	// validator has issued etag.
+	validator validator
 	// redacted, if set, is the response for callers who may not insert media. It has its own ETag.
 	redacted *response
 	// volatile responses are not cached.
@@ -92,12 +92,8 @@ func renderResource(res resource, version Version) (*response, error) {
 	if err != nil {
 		return nil, fmt.Errorf("failed to render resource: %w", err)
 	}
-	hash := sha256.Sum256(body)
-	resp := &response{
-		etag: []string{`"` + base64.RawURLEncoding.EncodeToString(hash[:12]) + `"`},
-		link: []string{res.describedBy()}, version: version,
-	}
-	resp.body = body
+	resp := &response{body: body, validator: newValidator(res, body), link: []string{res.describedBy()}, version: version}
+	resp.etag = []string{resp.validator.etag()}
 	_, resp.collection = res.(interface{ isCollection() })
 	if _, bare := res.(interface{ withoutETag() }); !bare {
 		resp.body = splice(body, `{"@odata.etag":`+strconv.Quote(resp.etag[0])+`,`)

@@ -206,19 +206,6 @@ func (req *request) sendResponse(resp *response) {
 	}
 }
 
-// matchesETag uses weak comparison (RFC 9110, section 13.1.2).
-func matchesETag(sent []string, etag string) bool {
-	for _, list := range sent {
-		for candidate := range strings.SplitSeq(list, ",") {
-			candidate = strings.TrimPrefix(strings.TrimSpace(candidate), "W/")
-			if candidate == etag || candidate == "*" {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 func (rt *route) allowHeader() []string {
 	var methods []string
 	if rt.get != nil || rt.raw != nil {

@@ -16,7 +16,7 @@ func (req *request) servePatch(w writable, apply func() error) error {
 	if err != nil {
 		return err
 	}
-	if !checkIfMatch(req.r.Header["If-Match"], before.etag[0]) {
+	if !before.validator.allowsPatch(req.r.Header["If-Match"]) {
 		return &Error{Status: http.StatusPreconditionFailed, Message: MsgPreconditionFailed}
 	}
 	body, err := req.readBody()
@@ -45,11 +45,6 @@ func (req *request) servePatch(w writable, apply func() error) error {
 	}
 	req.sendChanged(http.StatusOK, after, p.warnings())
 	return nil
-}
-
-// checkIfMatch also accepts the weak and unquoted forms in which some clients return a strong ETag.
-func checkIfMatch(ifMatch []string, etag string) bool {
-	return ifMatch == nil || matchesETag(ifMatch, etag) || matchesETag(ifMatch, strings.Trim(etag, `"`))
 }
 
 // checkWritable rejects a body that is empty or has only changes that were ignored.

@@ -50,6 +50,6 @@ func (req *request) machineContent(id SystemID, build builder) (content, error) 
 	version := m.Version()
 	version.Service += req.service.consoles.switches.Load()
 	return content{key: key, version: version, build: func() (resource, error) {
-		return build(req.service, m.Describe(), req.vars)
+		return build(req.service, describe(m), req.vars)
 	}}, nil
 }

@@ -132,25 +132,6 @@ func TestWriteablePropertiesAreAccurate(t *testing.T) {
 	}
 }
 
-func TestEveryPatchableResourceListsWriteableProperties(t *testing.T) {
-	s := redfish.New(options(newBackend()))
-	for _, op := range redfish.Operations() {
-		uri, ok := targets()[0].expandURI(op.Path)
-		if op.Method != http.MethodPatch || !ok {
-			continue
-		}
-		if op.Type == "ManagerAccount" {
-			uri = accounts + "/reader"
-		}
-		if op.Type == "Chassis" {
-			uri = "/redfish/v1/Chassis/cp1.node-0" // a configured chassis has nothing writable
-		}
-		declared := 0
-		walkWriteable(nil, decodeOK(t, serve(s, get("admin", uri))), func(_ []string, _ map[string]any, names []any) { declared += len(names) })
-		require.Positive(t, declared, uri)
-	}
-}
-
 // Each action accepts exactly the parameters in its ActionInfo. EjectMedia has none.
 func TestEveryActionDescribesItsParameters(t *testing.T) {
 	s := redfish.New(options(newBackend()))

@@ -95,6 +95,10 @@ type bootBody struct {
 	BootOptions    link                  `json:"BootOptions"`
 	BootOrder      []string              `json:"BootOrder"`
 	Writeable      []string              `json:"@Redfish.WriteableProperties"`
+
+	// These are for the ETag.
+	withoutMedia map[string]string
+	cd           cdPlacement
 }
 
 type processorSummary struct {
@@ -139,6 +143,7 @@ func newBootBody(uri string, m *System) bootBody {
 		Target: m.Boot.Target, TargetAllowed: m.Boot.Targets, Mode: m.Firmware.bootMode(), ModeAllowed: bootModes,
 		BootNext: optional(bootNextID(m)), BootOptions: link{uri + "/BootOptions"}, BootOrder: bootOptionIDs(m),
 		HTTPURI: optional(m.Boot.HTTPURI), Writeable: bootWriteable,
+		withoutMedia: bootWithoutMedia(m), cd: newCDPlacement(m),
 	}
 }
 
@@ -320,7 +325,11 @@ func patchSystem(req *request) error {
 		return err
 	}
 	var change Change
-	return req.servePatch(change.systemSetters(m.Describe()), func() error { return req.configure(m, change) })
+	system := describe(m)
+	return req.servePatch(change.systemSetters(system), func() error {
+		change.dropAbsentCD(system)
+		return req.configure(m, change)
+	})
 }
 
 // The writable properties of every ComputerSystem and of its Boot object.

@@ -41,7 +41,8 @@ func FuzzHeaders(f *testing.F) {
 		for _, name := range []string{"X-Auth-Token", "Sec-Websocket-Protocol"} {
 			require.Equal(t, http.StatusUnauthorized, send(get("", node0), name).Code, name)
 		}
-		if !strings.Contains(value, "*") && !strings.Contains(value, strings.Trim(etag, `"`)) {
+		bodyHash, _, _ := strings.Cut(strings.Trim(etag, `"`), ".")
+		if !strings.Contains(value, "*") && !strings.Contains(value, bodyHash) {
 			require.Equal(t, http.StatusOK, send(get("operator", node0), "If-None-Match").Code)
 			require.Equal(t, http.StatusPreconditionFailed, send(patch(node0, bootBody(`"BootSourceOverrideTarget":"Cd"`)), "If-Match").Code)
 		}

@@ -60,12 +60,8 @@ func bootUseCase(t *testing.T, s *testEnv) {
 	uri := systemsURI + "/" + id
 	set := func(target, enabled string) {
 		body := map[string]any{"Boot": map[string]string{"BootSourceOverrideTarget": target, "BootSourceOverrideEnabled": enabled}}
-		var status int
-		harness.Eventually(t, func() bool { // the ETag of a booting system can change between GET and PATCH
-			status = s.Send(t, withHeader(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag")), "PATCH "+uri, body).Status
-			return status != http.StatusPreconditionFailed
-		})
-		require.Equal(t, http.StatusOK, status)
+		header := withHeader(s.admin, "If-Match", s.get(t, uri).Header.Get("ETag"))
+		require.Equal(t, http.StatusOK, s.Send(t, header, "PATCH "+uri, body).Status)
 		boot, _ := s.get(t, uri).Body["Boot"].(map[string]any)
 		require.Equal(t, target, boot["BootSourceOverrideTarget"])
 		require.Equal(t, enabled, boot["BootSourceOverrideEnabled"])
