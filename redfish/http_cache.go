@@ -3,9 +3,9 @@ package redfish
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
-
-	lru "github.com/hashicorp/golang-lru/v2"
+	"strings"
 )
 
 // response is an immutable rendered resource with its header values.
@@ -36,30 +36,30 @@ type content struct {
 // the ETag and disable caching.
 type volatile interface{ volatileMembers() any }
 
+// responseCache is bounded in bytes, so that neither a new property nor a large collection raises the server's memory.
 type responseCache struct {
-	entries  *lru.Cache[string, *response]
-	excerpts *lru.Cache[excerptKey, excerpt]
+	entries  *sizedLRU[string, *response]
+	excerpts *sizedLRU[excerptKey, excerpt]
 }
 
-// responseCacheSize allows about 13 MiB of systems.
-const responseCacheSize = 2048
+// Excerpts have their own budget, because a list of all systems would otherwise evict them with the whole responses that
+// it renders.
+const (
+	responseCacheBytes = 10 << 20 // about 1,500 systems
+	excerptCacheBytes  = 20 << 20 // about one excerpt for each member of the largest expansion
+)
 
 func newResponseCache() *responseCache {
-	return &responseCache{entries: newLRU[string, *response](responseCacheSize), excerpts: newLRU[excerptKey, excerpt](maxExpanded)}
-}
-
-func newLRU[K comparable, V any](size int) *lru.Cache[K, V] {
-	cache, err := lru.New[K, V](size)
-	if err != nil {
-		panic(err) // only for a size below one
+	return &responseCache{
+		entries:  newSizedLRU[string, *response](responseCacheBytes),
+		excerpts: newSizedLRU[excerptKey, excerpt](excerptCacheBytes),
 	}
-	return cache
 }
 
 // get returns the cached response if its version is current, or else renders it.
 func (rc *responseCache) get(c content) (*response, error) {
 	if c.key != "" {
-		if cached, ok := rc.entries.Get(c.key); ok && cached.version == c.version {
+		if cached, ok := rc.entries.get(c.key); ok && cached.version == c.version {
 			return cached, nil
 		}
 	}
@@ -68,9 +68,26 @@ func (rc *responseCache) get(c content) (*response, error) {
 		return nil, err
 	}
 	if c.key != "" && !resp.volatile {
-		rc.entries.Add(c.key, resp)
+		key := strings.Clone(c.key) // a path would retain its whole request line
+		rc.entries.add(key, resp, len(key)+resp.finalSize())
 	}
 	return resp, nil
+}
+
+// responseOverhead is about the bytes of a response with its header values and validator.
+const responseOverhead = 640
+
+// finalSize returns the bytes that the response retains in all its forms. It compresses a large body now, so that a
+// cached response cannot grow later.
+func (resp *response) finalSize() int {
+	if len(resp.body) >= minCompressSize {
+		resp.zip.fill(resp)
+	}
+	size := responseOverhead + cap(resp.body) + cap(resp.zip.body)
+	if resp.redacted != nil {
+		size += resp.redacted.finalSize()
+	}
+	return size
 }
 
 func render(c content) (*response, error) {
@@ -110,8 +127,7 @@ func renderResource(res resource, version Version) (*response, error) {
 	return resp, nil
 }
 
-// splice replaces an object's opening brace with prefix.
+// splice replaces an object's opening brace with prefix. The result's capacity is all that was allocated for it.
 func splice(object []byte, prefix string) []byte {
-	out := make([]byte, 0, len(prefix)+len(object)-1)
-	return append(append(out, prefix...), object[1:]...)
+	return slices.Concat([]byte(prefix), object[1:])
 }

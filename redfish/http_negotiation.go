@@ -60,7 +60,7 @@ func hasZeroWeight(parameters string) bool {
 // minCompressSize is a collection of a few hundred members. A VM's resources are far smaller.
 const minCompressSize = 16 << 10
 
-// compressed is a lazily gzipped body.
+// compressed is a body that is gzipped at most once.
 type compressed struct {
 	once   sync.Once
 	body   []byte

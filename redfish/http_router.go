@@ -22,13 +22,13 @@ type routeMatch struct {
 }
 
 const (
-	routeCacheSize = responseCacheSize
+	routeCacheSize = 2048
 	// maxCachedPath keeps long paths from filling memory.
 	maxCachedPath = 256
 )
 
 func newRouter(table []route) *router {
-	cache := newLRU[string, routeMatch](routeCacheSize)
+	cache, _ := lru.New[string, routeMatch](routeCacheSize) // the size is valid
 	rr := &router{mux: mux.NewRouter().SkipClean(true), cache: cache, public: map[string]*route{}}
 	for i := range table {
 		rr.mux.Handle(table[i].path, &table[i])

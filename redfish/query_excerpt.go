@@ -6,7 +6,7 @@ import (
 	"fmt"
 )
 
-// maxExcerptSize is in bytes. With one excerpt for each member of the largest expansion, they take about 20 MiB.
+// maxExcerptSize is in bytes. A selection of most of a resource must not evict the small ones.
 const maxExcerptSize = 768
 
 // excerpt is what a $select leaves of a resource. A large collection does not fit into the cache of whole responses, so
@@ -37,7 +37,7 @@ func (rc *responseCache) getSelected(c content, e *excerpter) (*response, error)
 		return rc.get(c)
 	}
 	key := excerptKey{c.key, e.digest}
-	if cached, ok := rc.excerpts.Get(key); ok && cached.version == c.version {
+	if cached, ok := rc.excerpts.get(key); ok && cached.version == c.version {
 		return &response{body: cached.body}, nil
 	}
 	whole, err := rc.get(c)
@@ -47,7 +47,8 @@ func (rc *responseCache) getSelected(c content, e *excerpter) (*response, error)
 	body := bytes.NewBuffer(make([]byte, 0, maxExcerptSize))
 	(&queryWriter{out: body}).writeValue(whole.body, position{selection: e.selection})
 	if body.Len() <= maxExcerptSize {
-		rc.excerpts.Add(key, excerpt{bytes.Clone(body.Bytes()), c.version})
+		kept := excerpt{bytes.Clone(body.Bytes()), c.version}
+		rc.excerpts.add(key, kept, len(key.resource)+cap(kept.body))
 	}
 	return &response{body: body.Bytes()}, nil
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestSelectedMembersAreRenderedOncePerChange(t *testing.T) {
-	const many = 2100 // more than the cache of whole responses holds
+	const many = 3000 // more than the cache of whole responses holds
 	const power = "$expand=.&$select=Members/PowerState"
 	f := manyMachines(many)
 	s := redfish.New(options(f))

@@ -30,8 +30,8 @@ const (
 	maxProgramSize = 52_000_000
 	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
 	maxHeapPerVM = 5 << 10
-	// maxResponseCacheHeap is independent of the number of VMs: 2048 cached responses of about 5 KiB, plus headers and
-	// a margin.
+	// maxResponseCacheHeap is independent of the number of VMs and of a System's size: the cache's 10 MiB, plus the
+	// matched routes and a margin.
 	maxResponseCacheHeap = 13 << 20
 )
 
