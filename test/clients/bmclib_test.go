@@ -60,10 +60,6 @@ func (b bmclib) testVirtualMedia(t *testing.T) {
 	m := newMachine(t)
 	b.call(t, m, "media", serveISO(t, "data"))
 	b.call(t, m, "media", serveISO(t, "installer after=2s then=reboot"))
-	// The system's ETag changes when the import ends, and bmclib does not read it again after a 412.
-	harness.Eventually(t, func() bool {
-		return m.get(t, "/Systems/"+systemID+"/VirtualMedia/Cd").at("Status", "State") == "Enabled"
-	})
 	b.call(t, m, "boot", "cdrom")
 	b.call(t, m, "power", "on")
 	m.waitBoots(t, "cd", "root")
