@@ -55,7 +55,7 @@ func (r *resetOperation) run(ctx context.Context) error {
 	}
 	err := r.wait(ctx)
 	if err != nil && ctx.Err() != nil {
-		return fmt.Errorf("%w; the BMC has accepted the reset and will complete it", context.Cause(ctx))
+		return fmt.Errorf("%w; the BMC has accepted the reset, which stays in effect", context.Cause(ctx))
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
@@ -45,6 +46,18 @@ type history struct {
 	cutOffUID string
 	// UnreadableLog is the VMI whose serial console log this replica has last failed to read.
 	UnreadableLog string
+	// startAdvanced is when the start reached its current [startStep].
+	startAdvanced unixTime
+}
+
+// unixTime is a time in seconds, or 0 for none. It takes a third of the memory of a time.Time.
+type unixTime int64
+
+func (t unixTime) time() time.Time {
+	if t == 0 {
+		return time.Time{}
+	}
+	return time.Unix(int64(t), 0).UTC()
 }
 
 // vmiOrigin identifies a VMI. If the VMI was first seen Pending and newer than the cached VM, vmVersion is that VM's

@@ -88,8 +88,9 @@ func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
 			s.Health = redfish.HealthWarning
 		}
 		s.Conditions = []redfish.Condition{newCondition(s.Health, reason, m.PendingStart.Since)}
+		return s
 	}
-	return s
+	return waitingStatus(m, "", now)
 }
 
 func shutdownStatus(state redfish.State) redfish.Status {
@@ -141,11 +142,7 @@ func startingStatus(m *model.Machine, now time.Time) redfish.Status {
 		s.Conditions = []redfish.Condition{newCondition(s.Health, model.WithCause("The VM cannot be scheduled", reason), since)}
 		return s
 	}
-	if problem := startProblem(m, now); problem != "" {
-		s.Health = redfish.HealthWarning
-		s.Conditions = []redfish.Condition{newCondition(s.Health, problem, time.Time{})}
-	}
-	return s
+	return waitingStatus(m, startProblem(m, now), now)
 }
 
 // retryingStatus describes a VM for which KubeVirt has yet to create a VMI.
@@ -164,13 +161,37 @@ func retryingStatus(m *model.Machine, now time.Time) redfish.Status {
 		}
 		message += "."
 	}
-	if message != "" {
+	return waitingStatus(m, message, now)
+}
+
+// waitingStatus describes a start. problem is what is known to block it, or "".
+func waitingStatus(m *model.Machine, problem string, now time.Time) redfish.Status {
+	s := redfish.Status{State: redfish.StateStarting, Health: redfish.HealthOK}
+	if problem == "" && m.IsStartStalled(now) {
+		problem = stallMessage(m)
+	}
+	if problem != "" {
 		s.Health = redfish.HealthWarning
-		s.Conditions = []redfish.Condition{newCondition(s.Health, message, time.Time{})}
-	} else if m.VM.PrintableStatus == "Provisioning" {
+		s.Conditions = []redfish.Condition{newCondition(s.Health, problem, time.Time{})}
+	} else if m.IsFillingVolumes() {
 		s.Conditions = []redfish.Condition{newCondition(s.Health, "The start waits until the VM's DataVolumes have been filled.", time.Time{})}
 	}
 	return s
+}
+
+// stallMessage is for a stall that neither the VM nor the VMI explains. Only the pod's Events tell of a volume that does
+// not mount, or a network that cannot be set up.
+func stallMessage(m *model.Machine) string {
+	var state string
+	switch {
+	case m.VMI == nil:
+		state = "the VM still has no VMI"
+	case m.VMI.IsFinal(), m.IsStopping():
+		state = "the previous VMI still exists"
+	default:
+		state = "the VMI is still in the phase " + cmp.Or(m.VMI.Phase, model.PhasePending)
+	}
+	return "The start is not progressing: " + state + ". Look for the cause with `kubectl get events -n " + m.Namespace + "`."
 }
 
 // statusMessages explains the values of status.printableStatus that block a start.
@@ -194,8 +215,7 @@ func vmProblem(vm *model.VM) string {
 // importProblem returns why an unfinished import into any device does not advance.
 func importProblem(m *model.Machine, now time.Time) string {
 	for _, device := range model.MediaDevices {
-		medium, v := m.Medium(device), m.Volume(device)
-		if medium.Is(model.MediaImporting) || medium.Is(model.MediaReady) && v != nil && v.Phase != model.VolumeSucceeded {
+		if m.HasUnfinishedImport(device) {
 			if reason, _ := m.DeviceProblem(device, now); reason != "" {
 				return reason
 			}
@@ -204,7 +224,7 @@ func importProblem(m *model.Machine, now time.Time) string {
 	return ""
 }
 
-// startProblem returns why a VMI that is not Running yet does not advance.
+// startProblem returns why a VMI that is not Running yet does not advance, or "" if no cause is known.
 func startProblem(m *model.Machine, now time.Time) string {
 	if reason := cmp.Or(importProblem(m, now), vmProblem(m.VM)); reason != "" || !model.IsStalled(m.VMI.Created, now) && m.VM.OptionalFields().StartFailures == 0 {
 		return reason

@@ -65,6 +65,9 @@ func waitReason(m *model.Machine, now time.Time) (text string, stalled bool) {
 	if operation := m.StorageOperation(); operation != "" && !m.IsActive() {
 		return operation + " The power-on waits until it has ended.", false
 	}
+	if m.IsStartStalled(now) {
+		return stallMessage(m), true
+	}
 	if !m.IsImporting() || m.IsActive() {
 		return "The power-on waits until the VM has shut down.", false
 	}

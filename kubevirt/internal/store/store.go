@@ -74,6 +74,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	}
 	s.assignChassis(&next, old)
 	next.ApplyLegacyState(old, s.Now)
+	next.TrackStart(old, s.Now)
 	s.updateQuorum(&next, old)
 	s.wakeWaiters(k)
 	s.OnChange(k, &next)
