@@ -36,6 +36,8 @@ const (
 	BootEntriesLost       ID = "BootEntriesLost"
 	InstallerRepeats      ID = "InstallerRepeats"
 	BootsOtherDevice      ID = "BootsOtherDevice"
+	// ShutdownSkipped is no news to a user who has asked to cut the power.
+	ShutdownSkipped ID = "ShutdownSkipped"
 )
 
 // Action is something that a client can do to a system.
@@ -69,6 +71,7 @@ var catalog = map[ID]Risk{
 
 	QuorumReduced:         {Actions: disrupting},
 	InstallerInterrupted:  {Actions: endingTheVMI},
+	ShutdownSkipped:       {Actions: endingTheVMI},
 	WritesDiscarded:       {Actions: []Action{Stop, Restart}},
 	InstallationDiscarded: {Actions: booting},
 	MACAddressChanges:     {Actions: booting},

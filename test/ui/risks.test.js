@@ -23,6 +23,7 @@ const { definitions } = JSON.parse(
 const actions = {
   start: { command: ['power', 'on'], opens: 'Power on', confirms: 'Power on' },
   stop: { command: ['power', 'off', '--force'], opens: 'Force off', confirms: 'Force off' },
+  shutdown: { command: ['power', 'off'], opens: 'Shut down', confirms: 'Shut down' },
   restart: { command: ['power', 'restart', '--force'], opens: 'Force restart', confirms: 'Force restart' },
   eject: { command: ['eject'], opens: 'Eject Virtual CD', confirms: 'Eject' },
   boot: { command: ['boot'], opens: 'Boot from ISO', confirms: 'Boot' },
@@ -85,6 +86,13 @@ const table = {
   QuorumReduced: { action: 'stop', vms: degradedPlane(5), prepare: healthy(4) },
   InstallerInterrupted: { action: 'restart', vms: one({}), prepare: bootInstaller },
   WritesDiscarded: { action: 'stop', vms: one({ running: true }), prepare: running },
+  ShutdownSkipped: {
+    action: 'shutdown',
+    vms: one({ running: true }, (_, spec) => {
+      spec.terminationGracePeriodSeconds = 0;
+    }),
+    prepare: running,
+  },
   InstallationDiscarded: { action: 'boot', vms: one({}) },
   MACAddressChanges: { action: 'boot', vms: one({}, (_, spec) => delete spec.domain.devices.interfaces[0].macAddress) },
   BootEntriesLost: {
@@ -237,7 +245,8 @@ describe('risks', { concurrency: 4 }, () => {
         const { risk, others } = await eventually(async () => {
           /** @type {Risk[]} */
           const risks = (await read(name)).Oem.KubeVirt.Risks;
-          const ofAction = risks.filter(({ Actions }) => Actions.some((a) => a.toLowerCase().startsWith(row.action)));
+          const kind = row.action === 'shutdown' ? 'stop' : row.action;
+          const ofAction = risks.filter(({ Actions }) => Actions.some((a) => a.toLowerCase().startsWith(kind)));
           const found = ofAction.find(({ Id, MinSystems }) => Id === id && !MinSystems);
           assert.ok(found, JSON.stringify(risks));
           return { risk: found, others: risks.filter(({ Id, Consent }) => Consent && Id !== id) };

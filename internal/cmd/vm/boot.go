@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -80,13 +79,16 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" && !b.repeatsInstaller() {
 		b.tell("after this one boot, the VM boots from " + text.Printable(next))
 	}
-	risks = slices.Clone(risks)
+	risks = withoutRisk(risks, risk.ShutdownSkipped)
 	for i := range risks {
 		if risks[i].ID == risk.GuestRunning { // the server does not know which restart a client will ask for
 			risks[i].Message += " That cuts the power, without a shutdown."
 		}
 	}
-	return slices.DeleteFunc(risks, func(r risk.Risk) bool { return b.diskFirst && r.ID == risk.InstallerRepeats }), nil
+	if b.diskFirst {
+		risks = withoutRisk(risks, risk.InstallerRepeats)
+	}
+	return risks, nil
 }
 
 func (b *bootOperation) repeatsInstaller() bool {

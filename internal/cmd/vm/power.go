@@ -39,6 +39,9 @@ type resetOperation struct {
 
 // check names the command that disarms an installer.
 func (r *resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Risk, error) {
+	if r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetForceRestart {
+		risks = withoutRisk(risks, risk.ShutdownSkipped)
+	}
 	for i := range risks {
 		if risks[i].ID == risk.DataOverwritten {
 			risks[i].Resolution = fmt.Sprintf("To boot the disk, first run `%s eject vm/%s -n %s --clear-override`.",

@@ -42,7 +42,8 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
 		Short: "Show or change the power state of VMs or a control plane",
 		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It asks first if that would break quorum or lose data. Without a terminal, it refuses (see --accept-risk).\n" +
+			"It asks first if that would break quorum, or delete or overwrite a disk. Without a terminal, it refuses (see --accept-risk).\n" +
+			"KubeVirt cuts the power of a guest that has not shut down within its grace period. The command then warns.\n" +
 			"To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
 		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
 			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),

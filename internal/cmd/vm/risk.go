@@ -71,6 +71,11 @@ func (r resource) hasRisk(id risk.ID) bool {
 	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
 }
 
+// withoutRisk returns a copy that lacks the risks with that ID.
+func withoutRisk(risks []risk.Risk, id risk.ID) []risk.Risk {
+	return slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return r.ID == id })
+}
+
 // checkConsent sets t.unaccepted, and fails unless that is empty or the user can be asked.
 func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 	t.unaccepted = slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return r.Consent == "" || t.accepted.covers(r.ID) })

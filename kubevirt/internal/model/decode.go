@@ -126,6 +126,9 @@ func (w *WireVMI) Convert() (*VMI, error) {
 		if t.Phase == PhaseRunning {
 			r.RunningSince = t.At
 		}
+		if t.Phase == PhaseFailed {
+			r.outlastedGrace = r.isGraceOver(t.At)
+		}
 	}
 	for _, n := range s.Interfaces {
 		r.NICs = append(r.NICs, NICStatus{Name: intern(n.Name), MAC: n.MAC, Down: n.LinkState == "down", Addresses: n.Addresses})

@@ -48,6 +48,8 @@ type history struct {
 	UnreadableLog string
 	// startAdvanced is when the start reached its current [startStep].
 	startAdvanced unixTime
+	// powerCut is when a guest was last killed at the end of its grace period.
+	powerCut unixTime
 }
 
 // unixTime is a time in seconds, or 0 for none. It takes a third of the memory of a time.Time.
@@ -140,6 +142,7 @@ func (m *Machine) TrackHistory() {
 		}
 	}
 	m.trackStop()
+	m.trackPowerCut()
 	if m.VMI.Conditions.IsTrue("Ready") {
 		m.ReadyUID = m.VMI.UID
 	}

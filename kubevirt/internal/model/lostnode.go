@@ -1,9 +1,6 @@
 package model
 
-import (
-	"math"
-	"time"
-)
+import "time"
 
 // podTerminating is the reason of a VMI's Ready condition once its pod has been deleted or evicted. It replaces the
 // pod's own reason.
@@ -30,8 +27,7 @@ func (m *Machine) terminationDeadline() time.Time {
 	if ready == nil || ready.Reason != podTerminating {
 		return time.Time{}
 	}
-	grace := m.VMI.GraceSeconds()
-	return ready.Since.Add(time.Duration(min(grace, math.MaxInt32))*time.Second + terminationMargin)
+	return ready.Since.Add(m.VMI.graceDuration() + terminationMargin)
 }
 
 // notReady returns the Ready condition of a running VMI if it is False, or nil.

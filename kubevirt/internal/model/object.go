@@ -115,8 +115,10 @@ type VMI struct {
 	NICs         []NICStatus
 	Volumes      []VolumeStatus
 	Topology     Topology // currentCPUTopology; zero when not reported
-	Memory       int64    // guestCurrent in bytes; 0 when not reported
-	GuestOS      string
+	// outlastedGrace is true if it has failed at the end of its grace period. Here it fits into padding.
+	outlastedGrace bool
+	Memory         int64 // guestCurrent in bytes; 0 when not reported
+	GuestOS        string
 }
 
 // PVC is a PersistentVolumeClaim.

@@ -35,6 +35,7 @@ func (m *Machine) DeadlinesPassed(now time.Time) (n uint64) {
 		count(StallAfter, m.VMI.Created)
 	}
 	count(StallAfter, m.startAdvanced.time())
+	count(powerCutRetention, m.powerCut.time())
 	count(0, m.terminationDeadline(), m.installDeadline())
 	if m.VMI != nil && m.VM != nil && m.VM.Annotations.InstallerBoot != "" {
 		count(retryWindow, m.VMI.RunningSince)

@@ -98,7 +98,7 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 	if m.MayRunInstaller(in.Now) && !m.IsStopping() && !m.HasPassedOverImage() {
 		list = append(list, risk.New(risk.InstallerInterrupted, "The guest may be running an installer, which this interrupts.", ""))
 	}
-	return list
+	return append(list, skippedShutdown(m)...)
 }
 
 // imageRisks are about an installation that would begin now.

@@ -55,6 +55,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	if action := m.BootAction(); action.Is(model.ActionImporting) {
 		add(newCondition(redfish.HealthOK, bmc.BootPending, action.Since))
 	}
+	add(powerCutConditions(m, in.Now)...)
 	add(bootConditions(m, in.Capabilities, in.Now)...)
 	add(secureBootConditions(m)...)
 	add(bootEntryConditions(m)...)

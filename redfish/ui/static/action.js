@@ -13,6 +13,7 @@ import { systemCount } from './widgets.js';
  * @typedef {object} Action
  * @property {string} name Names it in reports.
  * @property {string} [kind] Its name among the Actions of a risk. Without one it has no risks.
+ * @property {boolean} [isForced] True if the user has asked to cut the power.
  * @property {(systems: System[], subject: string) => Proposal} propose
  */
 /**
@@ -31,7 +32,7 @@ import { systemCount } from './widgets.js';
 export async function confirmAction(action, ids, signal) {
   let systems = await readSystems(ids);
   for (let isRepeat = false; ; isRepeat = true) {
-    const risks = risksOf(action.kind ?? '', systems);
+    const risks = risksToShow(action, systems);
     const { question, content, post } = action.propose(systems, ids.length === 1 ? ids[0] : systemCount(ids.length));
     const confirmed = await confirm(
       { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal },
@@ -43,10 +44,15 @@ export async function confirmAction(action, ids, signal) {
     );
     if (!confirmed) return [];
     if (action.kind) systems = await readSystems(ids);
-    if (!hasNewRisk(risksOf(action.kind ?? '', systems), risks)) {
+    if (!hasNewRisk(risksToShow(action, systems), risks)) {
       return systems.map((system) => ({ ...post(system), system }));
     }
   }
+}
+
+/** @param {Action} action @param {System[]} systems */
+function risksToShow({ kind = '', isForced }, systems) {
+  return risksOf(kind, systems).filter(({ Id }) => !(isForced && Id === 'ShutdownSkipped'));
 }
 
 /** @param {string[]} ids @returns {Promise<System[]>} */

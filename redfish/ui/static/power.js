@@ -29,7 +29,7 @@ export const resets = [
     label: 'Shut down',
     kind: 'Stop',
     states: ['On', 'Paused'],
-    effect: 'The guest is asked to shut down. If it does not, the VM is stopped after its grace period.',
+    effect: 'The guest is asked to shut down. If it does not, the power is cut after its grace period.',
   },
   {
     type: 'ForceRestart',
@@ -52,11 +52,13 @@ const usualTypes = ['On', 'Resume', 'GracefulShutdown'];
 
 /** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
 export function resetAction({ type, label, kind, effect }) {
+  const isForced = type.startsWith('Force');
   return {
     name: label,
     kind,
+    isForced,
     propose: (_, subject) => ({
-      question: { title: `${label} ${subject}?`, action: label, danger: type.startsWith('Force') },
+      question: { title: `${label} ${subject}?`, action: label, danger: isForced },
       content: [el('p', {}, effect)],
       post: (system) => ({
         uri: `${systemUri(stableId(system))}/Actions/ComputerSystem.Reset`,
