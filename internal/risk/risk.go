@@ -14,7 +14,7 @@ import (
 // ID identifies a risk. The values are part of the API and must not change.
 type ID string
 
-// Risks that need the user's consent.
+// Risks that need the user's consent, unless a system lists one without [Risk.Consent].
 const (
 	DiskDeleted         ID = "DiskDeleted"
 	QuorumLoss          ID = "QuorumLoss"

@@ -40,7 +40,13 @@ type system struct {
 		Health     redfish.Health
 		Conditions []struct{ Message string }
 	}
-	Oem struct{ KubeVirt risk.Report }
+	Oem struct {
+		KubeVirt struct {
+			risk.Report
+			// LosesBootEntries is false if the risk BootEntriesLost is only about the TPM.
+			LosesBootEntries bool
+		}
+	}
 }
 
 // describe returns the messages of the system's conditions, which include those of an import.
@@ -203,7 +209,7 @@ func (r *rehearsal) checkReboot(ctx context.Context) (preflight.Result, error) {
 	switch repeats, losesEntries := last.findRisk(risk.InstallerRepeats), last.findRisk(risk.BootEntriesLost); {
 	case repeats != nil:
 		return preflight.Warning.Because("Only a VM that has never run would reboot into its disk. %s", repeats.Message).WithFix(fixSerialLog), nil
-	case losesEntries != nil:
+	case losesEntries != nil && last.Oem.KubeVirt.LosesBootEntries:
 		return preflight.Warning.Because("%s", losesEntries.Message).WithFix(fixEFIState), nil
 	case r.hasRebootPolicy:
 		return preflight.Passed.Because("A reboot would start %s, through KubeVirt's rebootPolicy.", disk), nil

@@ -62,7 +62,7 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 		return nil, err
 	}
 	preview := b.request
-	preview.OverwriteData = preview.OverwriteData || b.before.hasRisk(risk.DataOverwritten)
+	preview.OverwriteData = preview.OverwriteData || b.before.needsConsent(risk.DataOverwritten)
 	unchecked, err := b.dryRunBoot(ctx, preview)
 	if err != nil {
 		return nil, err

@@ -71,6 +71,10 @@ func (r resource) hasRisk(id risk.ID) bool {
 	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
 }
 
+func (r resource) needsConsent(id risk.ID) bool {
+	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id && r.Consent != "" })
+}
+
 // withoutRisk returns a copy that lacks the risks with that ID.
 func withoutRisk(risks []risk.Risk, id risk.ID) []risk.Risk {
 	return slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return r.ID == id })

@@ -87,6 +87,7 @@ func (w *WireVM) optionalFields() *OptionalFields {
 		Hostname:        w.Spec.Template.Spec.Hostname,
 		MigratesVolumes: w.Spec.VolumesStrategy == "Migration",
 		StartsPaused:    w.Spec.Template.Spec.StartStrategy == "Paused",
+		ProbesLiveness:  w.Spec.Template.Spec.LivenessProbe != nil,
 		TracksBlocks:    w.Status.BlockTracking.State == "Enabled",
 	}
 	if firmware := w.Spec.Template.Spec.Domain.Firmware; firmware != nil {

@@ -2,7 +2,7 @@ package model
 
 import "encoding/json"
 
-// FieldDetails is a set of facts about how a spec spells its firmware settings. They share a byte, because every cached
+// FieldDetails is a set of facts about a spec's firmware settings and devices. They share a byte, because every cached
 // VM and VMI has them.
 type FieldDetails uint8
 
@@ -15,6 +15,10 @@ const (
 	// OnlySMM says that features holds nothing but SMM, and OnlyAsset that chassis holds nothing but the asset tag.
 	OnlySMM
 	OnlyAsset
+	// tpmSet says that devices.tpm is present, and tpmVolatile that it is enabled but not persistent.
+	tpmSet
+	tpmVolatile
+	hostDevicesSet
 )
 
 func (d FieldDetails) Has(detail FieldDetails) bool { return d&detail != 0 }
@@ -55,7 +59,7 @@ type wireChassis struct {
 }
 
 func (d *wireDomain) fieldDetails() FieldDetails {
-	details := d.Features.details()
+	details := d.Features.details() | d.Devices.TPM.details() | detailIf(len(d.Devices.HostDevices) > 0, hostDevicesSet)
 	if c := d.Chassis; c != nil {
 		details |= detailIf(*c == wireChassis{Asset: c.Asset}, OnlyAsset)
 	}

@@ -88,6 +88,7 @@ type OptionalFields struct {
 	StartsPaused    bool   // startStrategy is Paused
 	BootsKernel     bool   // firmware.kernelBoot names a kernel
 	TracksBlocks    bool   // changed block tracking is on
+	ProbesLiveness  bool   // the template has a livenessProbe
 	BootRecord      string // the template's [BootRecordAnnotation]
 	StartFailures   int
 	RetryAfter      *time.Time // nil if KubeVirt reports none

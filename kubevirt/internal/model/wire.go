@@ -148,6 +148,7 @@ type wireSpec struct {
 	Hostname      string       `json:"hostname"`
 	StartStrategy string       `json:"startStrategy"`
 	Grace         *int64       `json:"terminationGracePeriodSeconds"`
+	LivenessProbe *struct{}    `json:"livenessProbe"`
 	Domain        wireDomain   `json:"domain"`
 	Volumes       []wireVolume `json:"volumes"`
 }
@@ -194,9 +195,11 @@ type wireDomain struct {
 			State     string    `json:"state"`
 			Passt     *struct{} `json:"passtBinding"`
 		} `json:"interfaces"`
-		DisableHotplug bool  `json:"disableHotplug"`
-		SerialConsole  *bool `json:"autoattachSerialConsole"`
-		LogConsole     *bool `json:"logSerialConsole"`
+		TPM            *wireTPM   `json:"tpm"`
+		HostDevices    []struct{} `json:"hostDevices"`
+		DisableHotplug bool       `json:"disableHotplug"`
+		SerialConsole  *bool      `json:"autoattachSerialConsole"`
+		LogConsole     *bool      `json:"logSerialConsole"`
 	} `json:"devices"`
 }
 

@@ -137,6 +137,9 @@ func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Ti
 	case !b.IsArmed() && m.MayRunInstaller(now):
 		risks = append(risks, otherBootDevice(m, b)...)
 	}
+	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() || m.MayRunInstaller(now) {
+		risks = append(risks, probedInstaller(m)...)
+	}
 	for _, r := range risks {
 		warnings = append(warnings, r.String())
 	}

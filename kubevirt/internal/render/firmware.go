@@ -24,16 +24,19 @@ func secureBootConditions(m *model.Machine) []redfish.Condition {
 	}
 }
 
-// bootEntryConditions warn about an installation whose EFI boot entries will not outlast its VMI. That does not depend
-// on rebootPolicy, since every power cycle creates a new VMI.
-func bootEntryConditions(m *model.Machine) []redfish.Condition {
+// lostStateConditions warn about an installation whose EFI boot entries or TPM state will not outlast its VMI. That does not
+// depend on rebootPolicy, since every power cycle creates a new VMI.
+func lostStateConditions(m *model.Machine) (list []redfish.Condition) {
 	b := m.Override()
-	next := b.IsArmed() && !b.TargetsDisk() && losesBootEntries(m.FirmwareSource())
-	current := m.IsActive() && mayRunInstaller(m.VMI) && losesBootEntries(&m.VMI.Hardware)
-	if !next && !current {
-		return nil
+	isDue := b.IsArmed() && !b.TargetsDisk()
+	mayBeRunning := m.IsActive() && mayRunInstaller(m.VMI)
+	if isDue && losesBootEntries(m.FirmwareSource()) || mayBeRunning && losesBootEntries(&m.VMI.Hardware) {
+		list = append(list, newCondition(redfish.HealthWarning, bootEntriesLost.String(), time.Time{}))
 	}
-	return []redfish.Condition{newCondition(redfish.HealthWarning, bootEntriesLost.String(), time.Time{})}
+	if isDue && m.WillHaveVolatileTPM() || mayBeRunning && m.VMI.Hardware.HasVolatileTPM() {
+		list = append(list, newCondition(redfish.HealthWarning, tpmStateLost.String(), time.Time{}))
+	}
+	return list
 }
 
 func losesBootEntries(h *model.Hardware) bool { return h.EFI && !h.Present.Persistent }

@@ -17,6 +17,20 @@ var bootEntriesLost = risk.New(risk.BootEntriesLost,
 	"The EFI boot entries that an installer creates are lost with the VMI, so the disk boots only if it has the fallback loader in EFI/BOOT.",
 	"Set efi.persistent in the VirtualMachine.")
 
+var tpmStateLost = risk.New(risk.BootEntriesLost,
+	"The TPM's state is lost with the VMI, so a system that seals its disk key there cannot unlock the disk later.",
+	"Set tpm.persistent in the VirtualMachine.")
+
+func probedInstaller(m *model.Machine) []risk.Risk {
+	if !m.VM.OptionalFields().ProbesLiveness {
+		return nil
+	}
+	r := risk.New(risk.InstallerInterrupted, "The VM's livenessProbe ends an installer that does not answer it, which may leave the disk half written.",
+		"Remove the probe from the VirtualMachine before the installation.")
+	r.Actions = []risk.Action{risk.BootImage}
+	return []risk.Risk{r}
+}
+
 // installerRepeats has the causes in its message, because clients replace the resolution with their own.
 func installerRepeats(m *model.Machine, known *model.Capabilities) risk.Risk {
 	const message = "The installer runs again at every reboot from inside the guest, until the VM is restarted from outside, because neither rebootPolicy nor the serial console log can be used."

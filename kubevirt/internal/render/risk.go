@@ -28,6 +28,9 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 		list = append(list, overwrittenByImage(m))
 		list = append(list, overwrittenAtStart(m)...)
 	}
+	if m.WillHaveHostDevices() {
+		list = append(list, overwrittenHostDevice())
+	}
 	if disks := ephemeralGuestDisks(m); disks != "" {
 		list = append(list, risk.New(risk.WritesDiscarded, "What the guest has written to "+disks+" is lost when the VM stops or restarts.", ""))
 	}
@@ -57,6 +60,14 @@ func overwrittenAtStart(m *model.Machine) []risk.Risk {
 		r.Actions = []risk.Action{risk.Restart} // a power-on changes nothing
 	}
 	return []risk.Risk{r}
+}
+
+// overwrittenHostDevice needs no consent, because the device may as well be a GPU.
+func overwrittenHostDevice() risk.Risk {
+	r := risk.New(risk.DataOverwritten, "If one of the VM's hostDevices is a drive, the image may overwrite it.",
+		"To protect such a drive, remove it from the VM before the installation.")
+	r.Consent = ""
+	return r
 }
 
 func diskDeleted(claim string) risk.Risk {
@@ -103,9 +114,12 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 
 // imageRisks are about an installation that would begin now.
 func imageRisks(m *model.Machine, in Input) []risk.Risk {
-	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()))
+	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()), probedInstaller(m))
 	if losesBootEntries(m.FirmwareSource()) {
 		list = append(list, bootEntriesLost)
+	}
+	if m.WillHaveVolatileTPM() {
+		list = append(list, tpmStateLost)
 	}
 	switch caps := in.Capabilities; {
 	case caps == nil:

@@ -58,7 +58,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	add(powerCutConditions(m, in.Now)...)
 	add(bootConditions(m, in.Capabilities, in.Now)...)
 	add(secureBootConditions(m)...)
-	add(bootEntryConditions(m)...)
+	add(lostStateConditions(m)...)
 	add(invalidNameCondition(model.ManufacturerAnnotation, m.VM.OptionalFields().Manufacturer)...)
 	add(invalidNameCondition(model.ModelAnnotation, m.VM.OptionalFields().Model)...)
 	if in.Unconfirmed {

@@ -2,7 +2,7 @@
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { hasGuest, stableId, systemUri } from './redfish.js';
-import { hasRisk } from './risk.js';
+import { needsConsent } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
@@ -51,7 +51,7 @@ function propose(image, systems, subject) {
       body: {
         ...image,
         ResetType: resetType(system, force.checked),
-        OverwriteData: hasRisk(system, 'DataOverwritten'), // the user has ticked the box that names it
+        OverwriteData: needsConsent(system, 'DataOverwritten'), // the user has ticked the box that names it
       },
     }),
   };
@@ -71,7 +71,8 @@ function forceOption(box) {
 /** "On" is refused if the VM has started since the user was asked. @param {System} system @param {boolean} force */
 function resetType(system, force) {
   if (system.PowerState === 'Off') return 'On';
-  const isInFirmware = system.Oem.KubeVirt.ImageBoot?.State === 'PassedOver' && !hasRisk(system, 'DataOverwritten');
+  const isPassedOver = system.Oem.KubeVirt.ImageBoot?.State === 'PassedOver';
+  const isInFirmware = isPassedOver && !needsConsent(system, 'DataOverwritten');
   const runsGuest = hasGuest(system) && system.PowerState !== 'Paused' && !isInFirmware;
   const canShutDown = system.PowerState === null || runsGuest;
   return canShutDown && !force ? 'GracefulRestart' : 'ForceRestart';

@@ -22,8 +22,13 @@ const unknownRisks = [
 const published = (system) => system.Oem.KubeVirt.Risks ?? unknownRisks;
 
 /** @param {System} system @param {string} id */
-export function hasRisk(system, id) {
+function hasRisk(system, id) {
   return published(system).some((risk) => risk.Id === id);
+}
+
+/** The same ID can also be a mere warning. @param {System} system @param {string} id */
+export function needsConsent(system, id) {
+  return published(system).some((risk) => risk.Id === id && risk.Consent);
 }
 
 /** Returns the risks of sending an action to all of the systems. @param {string} action @param {System[]} systems @returns {Found[]} */
@@ -46,7 +51,9 @@ export function overrideRisks(target, system) {
 
 /** @param {Found[]} current @param {Found[]} shown */
 export function hasNewRisk(current, shown) {
-  return current.some((risk) => !shown.some(({ Id, system }) => Id === risk.Id && system === risk.system));
+  /** @param {Found} a @param {Found} b */
+  const isSame = (a, b) => a.Id === b.Id && a.system === b.system && a.Consent === b.Consent;
+  return current.some((risk) => !shown.some((other) => isSame(risk, other)));
 }
 
 /** Returns one notice for the systems that share a text. @param {Found[]} risks @param {boolean} withNames */

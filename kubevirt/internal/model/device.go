@@ -1,0 +1,34 @@
+package model
+
+type wireTPM struct {
+	Enabled    *bool `json:"enabled"`
+	Persistent bool  `json:"persistent"`
+}
+
+func (t *wireTPM) details() FieldDetails {
+	if t == nil {
+		return 0
+	}
+	isEnabled := t.Enabled == nil || *t.Enabled
+	return tpmSet | detailIf(isEnabled && !t.Persistent, tpmVolatile)
+}
+
+// HasVolatileTPM reports whether the spec has a TPM whose state is lost with the VMI.
+func (h *Hardware) HasVolatileTPM() bool { return h.Present.Details.Has(tpmVolatile) }
+
+// WillHaveVolatileTPM is [Hardware.HasVolatileTPM] for the next VMI. A preference applies only if the template has no tpm at
+// all (pkg/instancetype/preference/apply: device.go).
+func (m *Machine) WillHaveVolatileTPM() bool {
+	if template := &m.VM.Template; m.VM.Preference == "" || template.Present.Details.Has(tpmSet) {
+		return template.HasVolatileTPM()
+	}
+	expanded := m.Hardware()
+	return expanded != nil && expanded.HasVolatileTPM()
+}
+
+// WillHaveHostDevices reports whether the template or the instance type passes a device through to the next VMI.
+func (m *Machine) WillHaveHostDevices() bool {
+	expanded := m.Hardware()
+	isFromInstancetype := m.VM.Instancetype != "" && expanded != nil && expanded.Present.Details.Has(hostDevicesSet)
+	return isFromInstancetype || m.VM.Template.Present.Details.Has(hostDevicesSet)
+}
