@@ -79,7 +79,7 @@ func (b *Backend) awaitCancellation(ctx context.Context, m *model.Machine) error
 	case !m.HasVM():
 		return redfish.ErrNotFound
 	case m.BootAction().Is(model.ActionDone):
-		return plan.Conflict("The guest has already booted the image.")
+		return plan.Conflict("The VM has already started, and may have booted the image.")
 	case m.BootAction().Is(model.ActionCancelling):
 		return kubeapi.Unavailable("The cancellation is recorded, but the VM has not been restored yet.", nil)
 	default:

@@ -35,7 +35,7 @@ func followSimulatedGuides(t *testing.T) {
 
 func (r guideReader) installFromISO(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl", "jq")
-	r.write(t, "installer.iso", iso.Image("GUEST-CONTENT installer after=2s then=reboot"))
+	r.write(t, "installer.iso", iso.Image("GUEST-CONTENT installer after=5s then=reboot")) // long enough for boot to see it run
 	r.write(t, "rescue.iso", iso.Image("GUEST-CONTENT live"))
 	g.Watch = []string{" console "}
 	g.Before = map[string]func(){

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // bootOptions configures [targets.boot].
@@ -119,23 +120,35 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 	if b.uploads != nil {
 		b.uploads.finish(b.Name)
 	}
-	if err := b.awaitFirmware(ctx); err != nil {
+	state, err := b.awaitFirmware(ctx)
+	if err != nil {
 		return err
 	}
-	switch {
-	case b.repeatsInstaller():
-		b.report("started with the image; when the installer has finished, restart it with `kubevirt-redfish power restart --force`")
-	case b.diskFirst:
-		b.report("started; without rebootPolicy the disk comes first, and the image runs only if the disk does not boot")
-	default:
-		b.report("started with the image")
-	}
+	b.report(b.describeStart(state))
 	return nil
 }
 
-// awaitFirmware returns an error only if the firmware has passed over the image, or the VM has been recreated. The boot
-// has succeeded if the firmware says nothing.
-func (b *bootOperation) awaitFirmware(ctx context.Context) error {
+// describeStart says that the image has started only if the firmware has shown that.
+func (b *bootOperation) describeStart(state risk.ImageBootState) string {
+	const unconfirmed = "started, but the boot of the image could not be confirmed; "
+	var line string
+	switch {
+	case state == risk.ImageStarted:
+		line = "started with the image"
+	case b.diskFirst:
+		line = unconfirmed + "without rebootPolicy the disk comes first, and the image runs only if the disk does not boot"
+	default:
+		line = unconfirmed + "check the VM's console"
+	}
+	if b.repeatsInstaller() {
+		line += "; when the installer has finished, restart it with `kubevirt-redfish power restart --force`"
+	}
+	return line
+}
+
+// awaitFirmware returns the last state that it has read. It fails only if the firmware has passed over the image, or the VM
+// has been recreated.
+func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState, error) {
 	ctx, cancel := context.WithTimeout(ctx, firmwareTimeout)
 	defer cancel()
 	var boot risk.ImageBoot
@@ -144,21 +157,27 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) error {
 		if err != nil {
 			return false, err
 		}
-		current := system.Oem.KubeVirt
-		isAboutLastAttempt := current.ImageBoot.State != "" && current.InstanceUID == b.before.Oem.KubeVirt.InstanceUID
-		if isAboutLastAttempt { // this replica is behind
+		if b.predatesStart(system) {
 			return false, nil
 		}
-		if boot = current.ImageBoot; boot.State == risk.ImagePending {
+		if boot = system.Oem.KubeVirt.ImageBoot; boot.State == risk.ImagePending {
 			b.report("waiting for the firmware")
 		}
 		return boot.State != risk.ImagePending, nil
 	})
 	if errors.Is(err, bmcaccess.ErrOtherVM) {
-		return err
+		return "", err
 	}
 	if boot.State == risk.ImagePassedOver {
-		return errors.New(text.Printable(boot.Message))
+		return "", errors.New(text.Printable(boot.Message))
 	}
-	return nil
+	return boot.State, nil
+}
+
+// predatesStart reports whether the system comes from a replica that has yet to see the new guest run.
+func (b *bootOperation) predatesStart(system resource) bool {
+	vmi := system.Oem.KubeVirt.InstanceUID
+	// A VMI that was still starting may belong to this boot, if the command has joined a task that was under way.
+	isPreviousGuest := vmi != "" && vmi == b.before.Oem.KubeVirt.InstanceUID && b.before.PowerState != redfish.PowerPoweringOn
+	return isPreviousGuest || system.PowerState == redfish.PowerPoweringOn
 }

@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 )
 
 func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
@@ -33,7 +35,19 @@ func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
 
 			before, after, _ := strings.Cut(s.boot(t, "vm/"+name), "inserting the image")
 			require.Equal(t, tc.warns, strings.Contains(before, "efi.persistent"))
-			require.Contains(t, after, "started with the image")
+			require.Contains(t, after, ": started")
 		})
 	}
+}
+
+func TestBootClaimsNothingThatTheLogHasNotShown(t *testing.T) {
+	firmwareTimeout = testwait.Timeout // so the test cannot be parallel
+	t.Cleanup(func() { firmwareTimeout = 0 })
+	const unconfirmed = "started, but the boot of the image could not be confirmed"
+	require.Regexp(t, unconfirmed+".*\n$", newTestEnvOn(t, "", passThrough, noLogs).boot(t, "vm/prod-0"))
+
+	s := newTestEnvOn(t, "", passThrough)
+	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started with the image")
+	s.isReleased.Store(true)
+	require.Contains(t, s.boot(t, "vm/prod-1"), unconfirmed)
 }

@@ -112,9 +112,9 @@ func TestBootLogsInAtAnImageServerWithAnUnknownCertificate(t *testing.T) {
 
 	withFile := login + " --iso-password-file " + writeFile(t, []byte("s3cret\n"))
 	require.Empty(t, s.run(t, "check --iso "+s.iso+withFile))
-	require.Contains(t, s.boot(t, "vm/prod-0"+withFile), "started with the image")
+	require.Contains(t, s.boot(t, "vm/prod-0"+withFile), ": started")
 	s.environment = map[string]string{sourcePasswordVariable: "s3cret"}
-	require.Contains(t, s.boot(t, "vm/prod-1"+login), "started with the image")
+	require.Contains(t, s.boot(t, "vm/prod-1"+login), ": started")
 }
 
 func TestDryRunShowsTheRisksAndChangesNothing(t *testing.T) {

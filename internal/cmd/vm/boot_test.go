@@ -19,7 +19,7 @@ import (
 
 func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	s := newTestEnv(t, passThrough)
-	require.Equal(t, 3, strings.Count(s.boot(t, "prod"), "started with the image"))
+	require.Equal(t, 3, strings.Count(s.boot(t, "prod"), ": started"))
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
 	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-0, prod-1, prod-2: failed: The VM is not off, so booting an image restarts it. That cuts the power, without a shutdown. "+
@@ -39,7 +39,7 @@ func TestBootOverwritesDisksThatMayHoldDataOnlyWithReinstall(t *testing.T) {
 		require.Regexp(t, "(?s)prod-0: failed: The disks may contain data.*checks failed for prod-0$", s.boot(t, selection))
 	}
 	require.Zero(t, s.writes.Load())
-	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall"), "started with the image"))
+	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall"), ": started"))
 }
 
 func TestFailuresAreReportedAndLeaveNoOverride(t *testing.T) {
@@ -143,7 +143,7 @@ func TestEveryRequestThatIsSafeToRepeatOutlastsAnOutage(t *testing.T) {
 		}
 		return 0
 	})
-	require.Regexp(t, "(?s)retrying: BMC returned 503.*started with the image\n", s.boot(t, "vm/prod-0"))
+	require.Regexp(t, "(?s)retrying: BMC returned 503.*: started", s.boot(t, "vm/prod-0"))
 	s.waitForCDBoot(t, 0)
 	seen.Clear()
 	require.Regexp(t, "prod-0: ejected\n$", s.run(t, "eject vm/prod-0 --force"))

@@ -104,7 +104,7 @@ func TestAFileIsUploadedToEachVMSideBySide(t *testing.T) {
 				<-allBegun.Done()
 				return 0
 			}))
-			require.Equal(t, 3, strings.Count(out, "started with the image"))
+			require.Equal(t, 3, strings.Count(out, ": started"))
 			require.Equal(t, 1, strings.Count(out, "uploading agent.iso: 100%"))
 			require.EqualValues(t, 3, count.Load())
 			require.ErrorIs(t, allBegun.Err(), context.Canceled, "an upload has waited for another")
@@ -125,7 +125,7 @@ func TestAFileIsUploadedOnceWithSharedImports(t *testing.T) {
 		count.Add(1)
 		return 0
 	}))
-	require.Equal(t, 3, strings.Count(out, "started with the image"))
+	require.Equal(t, 3, strings.Count(out, ": started"))
 	require.EqualValues(t, 1, count.Load())
 }
 

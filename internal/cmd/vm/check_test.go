@@ -60,7 +60,7 @@ func TestAnswerReachesTheServerAsConsentToOverwrite(t *testing.T) {
 	s.markUsed(t, 0)
 	s.answerWith(func() string { return "yes" })
 	out := s.boot(t, "prod-0")
-	require.Contains(t, out, "prod-0: started with the image")
+	require.Contains(t, out, "prod-0: started")
 	require.Equal(t, 1, strings.Count(out, "after this one boot"))
 }
 

@@ -35,10 +35,10 @@ func TestWithAReleasedServerBootAndEjectStillAskForConsent(t *testing.T) {
 	require.Zero(t, s.writes.Load())
 
 	s.markUsed(t, 2) // as if the controller were down
-	require.Contains(t, s.boot(t, "vm/prod-2"), "started with the image")
+	require.Contains(t, s.boot(t, "vm/prod-2"), ": started")
 	require.Contains(t, s.boot(t, "vm/prod-2"), "use --restart")
 	require.Contains(t, s.run(t, "eject vm/prod-2"), "use --force")
-	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall --restart"), "started with the image"))
+	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall --restart"), ": started"))
 }
 
 func TestWithAReleasedServerPowerStillSparesADeletedDisk(t *testing.T) {

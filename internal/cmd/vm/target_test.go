@@ -54,7 +54,7 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.addPlainVM(t, "plain", exposed)
 	s.iso = iso.File(t, "agent(1).iso", "GUEST-CONTENT live")
-	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started with the image\n", s.boot(t, "vm/plain"))
+	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started", s.boot(t, "vm/plain"))
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
 	require.Contains(t, s.run(t, "eject vm/plain"), "may still need the image")

@@ -29,6 +29,22 @@ func (m *Machine) ShouldBootAfterDisk(b *BootState, caps Capabilities, efi bool)
 	})
 }
 
+// MaybeBootableDisk names the disk that [BootState.AfterDisk] puts first, unless it does so because the disk is known to be
+// blank. Then it returns "".
+func (m *Machine) MaybeBootableDisk() string {
+	first := m.BootDevices().ForTarget(redfish.BootHdd)
+	if len(first) == 0 {
+		return ""
+	}
+	d := m.VM.Template.Disk(first[0].Name)
+	// Only the annotation puts a used disk first.
+	mayBeUsed := m.VM.DiskFirst && (m.HasStarted() || m.inheritsDisks())
+	if d.VolumeKind == "emptyDisk" || d.content == contentBlank && !mayBeUsed {
+		return ""
+	}
+	return d.Name
+}
+
 // inheritsDisks reports whether a member has a report that does not vouch for blank disks, as after it was recreated on
 // retained ones, or if its root disk has an image.
 func (m *Machine) inheritsDisks() bool {
@@ -54,8 +70,16 @@ func (m *Machine) AsStarted() *Machine {
 	return &next
 }
 
-// HasReusedVolume reports whether a disk that the spec declares as blank has a volume that did not begin empty.
-func (m *Machine) HasReusedVolume(claims Claims) bool {
+// WithDiskHistory returns the machine as one that has been started if its dataVolumeTemplates do not say what its disks hold.
+func (m *Machine) WithDiskHistory(claims Claims) *Machine {
+	if claims != nil && !m.VM.everStarted && m.hasReusedVolume(claims) {
+		return m.AsStarted()
+	}
+	return m
+}
+
+// hasReusedVolume reports whether a disk that the spec declares as blank has a volume that did not begin empty.
+func (m *Machine) hasReusedVolume(claims Claims) bool {
 	if m.VM.Labels[markers.ManagedBy] == markers.Product { // the controller creates a member's disks, and reports on them
 		return false
 	}

@@ -134,6 +134,9 @@ func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Ti
 	switch b := m.Override(); {
 	case b.IsArmed() && b.BootsInstallerOnce():
 		risks = append(risks, otherBootDevice(m, b.WithoutOverride())...)
+		if b.AfterDisk {
+			risks = append(risks, skippedInstaller(m)...)
+		}
 	case !b.IsArmed() && m.MayRunInstaller(now):
 		risks = append(risks, otherBootDevice(m, b)...)
 	}

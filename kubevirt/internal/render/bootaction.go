@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -24,6 +25,7 @@ func bootActionTask(m *model.Machine, now time.Time) *redfish.Task {
 		return t
 	case model.ActionDone:
 		t.State = redfish.TaskCompleted
+		t.Message = "The VM has started. Its console shows whether the image has booted."
 	case model.ActionCancelled:
 		t.State = redfish.TaskCancelled
 	default:
@@ -31,7 +33,7 @@ func bootActionTask(m *model.Machine, now time.Time) *redfish.Task {
 		t.Failed = true
 	}
 	t.Ended = a.Ended
-	t.Message = a.Message
+	t.Message = cmp.Or(a.Message, t.Message)
 	return unlessExpired(t, now)
 }
 

@@ -85,6 +85,20 @@ func otherBootDevice(m *model.Machine, after *model.BootState) []risk.Risk {
 	return []risk.Risk{risk.New(risk.BootsOtherDevice, message, resolution)}
 }
 
+// skippedInstaller is for a one-time boot whose target goes behind the disk.
+func skippedInstaller(m *model.Machine) []risk.Risk {
+	disk := m.MaybeBootableDisk()
+	if disk == "" {
+		return nil
+	}
+	message := "Disk " + disk + " comes first in this boot, and is not known to be blank. If it has a system, that starts instead of the installer."
+	resolution := "If that happens, repeat the boot: a VM that has been started before tries the installer first."
+	if m.VM.DiskFirst {
+		resolution = "To install over that system, remove the VM's annotation " + markers.BootDiskFirst + "."
+	}
+	return []risk.Risk{risk.New(risk.BootsOtherDevice, message, resolution)}
+}
+
 func describeDevices(devices model.BootDevices) (list []string) {
 	for _, d := range devices {
 		list = append(list, describeDevice(d))

@@ -114,6 +114,7 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 
 // imageRisks are about an installation that would begin now.
 func imageRisks(m *model.Machine, in Input) []risk.Risk {
+	m = m.WithDiskHistory(in.Claims) // as the boot itself is planned
 	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()), probedInstaller(m))
 	if losesBootEntries(m.FirmwareSource()) {
 		list = append(list, bootEntriesLost)
@@ -127,6 +128,8 @@ func imageRisks(m *model.Machine, in Input) []risk.Risk {
 		list = append(list, installerRepeats(m, caps))
 	case m.RebootReplacesInstaller(*caps):
 		list = append(list, changingMACAddresses(&m.VM.Template)...)
+	default: // the disk goes first
+		list = append(list, skippedInstaller(m)...)
 	}
 	return list
 }

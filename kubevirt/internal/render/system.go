@@ -52,7 +52,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		Interfaces: interfacesOf(m, hw), Disks: disksOf(m, hw, in),
 		KubeVirt: platformOf(m),
 	}
-	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.RebootRepeatsInstaller(*in.Capabilities)
+	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.WithDiskHistory(in.Claims).RebootRepeatsInstaller(*in.Capabilities)
 	s.KubeVirt.LosesBootEntries = losesBootEntries(m.FirmwareSource())
 	s.KubeVirt.Member = Member(m, in.Claims, in.Now)
 	s.KubeVirt.Report = riskReport(m, power, in)

@@ -124,11 +124,7 @@ func (s *Store) NodeOf(k model.Key) string {
 	return ""
 }
 
-// WithDiskHistory returns the machine as one that has been started if its dataVolumeTemplates do not say what its disks
-// hold, as when it was recreated around them.
+// WithDiskHistory is [model.Machine.WithDiskHistory] with the cached PVCs.
 func (s *Store) WithDiskHistory(m *model.Machine) *model.Machine {
-	if m.HasReusedVolume(s.Claim) {
-		return m.AsStarted()
-	}
-	return m
+	return m.WithDiskHistory(s.Claim)
 }

@@ -3,6 +3,7 @@ import { confirmAction } from './action.js';
 import { ApiError, hasStatus, request } from './api.js';
 import { refresher } from './live.js';
 import {
+  isBoot,
   isRunning,
   readCanOperate,
   readEach,
@@ -121,6 +122,8 @@ export class Machine {
     const outcome = hasFailed
       ? { severity: 'Critical', text: `${taskName(task)} failed. ${await readFailure(task)}` }
       : { severity: 'OK', text: `${taskName(task)}: ${task.TaskState.toLowerCase()}.` };
+    // A completed boot proves only that the VM has started, which its message says.
+    if (isBoot(task) && task.TaskState === 'Completed') outcome.text += ` ${task.Messages[0].Message}`;
     const report = this.reports.find((report) => report.task === task.Id);
     if (report) Object.assign(report, outcome);
     else if (hasFailed) this.reports.push({ ...outcome, task: task.Id });

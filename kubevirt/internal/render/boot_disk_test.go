@@ -1,0 +1,56 @@
+package render
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func TestDiskThatGoesFirstWithoutBeingKnownAsBlankIsAWarning(t *testing.T) {
+	separateClaim := func(p *plainVM) { p.Spec.DataVolumeTemplates = nil }
+	annotatedAndUsed := func(p *plainVM) {
+		p.Annotations[markers.BootDiskFirst] = "true"
+		p.Status.ObservedGeneration = 1
+	}
+	for name, tc := range map[string]struct {
+		change func(*plainVM)
+		caps   model.Capabilities
+		warns  bool
+	}{
+		"blank":                     {change: func(*plainVM) {}},
+		"guessed":                   {change: separateClaim, warns: true},
+		"with the log":              {change: separateClaim, caps: model.Capabilities{ConsoleLog: true, ReadLogs: true}},
+		"with rebootPolicy":         {change: separateClaim, caps: model.Capabilities{RebootPolicy: true}},
+		"annotated":                 {change: annotatedAndUsed, warns: true},
+		"annotation without effect": {change: annotatedAndUsed, caps: model.Capabilities{RebootPolicy: true}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const warning = "Disk root comes first"
+			p := newPlainVM()
+			tc.change(p)
+			m := asServerSees(t, p.VirtualMachine, nil)
+			m.VM.Template.EFI = true
+			detected := func(in *Input) { in.Capabilities = &tc.caps }
+			require.Equal(t, tc.warns, warnsOfBoot(renderSystem(m, nil, detected), risk.BootsOtherDevice, warning))
+
+			m.Boot = &model.BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
+			m.Boot.AfterDisk = m.ShouldBootAfterDisk(m.Boot, tc.caps, true)
+			require.Equal(t, tc.warns, hasCondition(renderSystem(m.AsStarted(), nil, detected), warning), "once the override is set")
+		})
+	}
+}
+
+func TestInstallerRepeatsOnAReusedVolumeThatIsDeclaredBlank(t *testing.T) {
+	s := renderSystem(asServerSees(t, newPlainVM().VirtualMachine, nil), nil, func(in *Input) {
+		in.Capabilities = &model.Capabilities{}
+		in.Claims = func(model.Key) record.ClaimOrigin { return record.ClaimOrigin{Exists: true} }
+	})
+	require.NotEmpty(t, riskOf(s, risk.InstallerRepeats).ID)
+	require.True(t, s.KubeVirt.RebootRepeatsInstaller)
+}
