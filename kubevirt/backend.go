@@ -140,7 +140,7 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
 	b.recorder.OnChange = b.changes.PutLocal
-	b.bootActions = &bootaction.Runner{Client: b.client, Media: b.media, NewID: b.NewID, MayHoldData: b.mayHoldData}
+	b.bootActions = &bootaction.Runner{Client: b.client, Media: b.media, NewID: b.NewID, DataReason: b.dataReason}
 	b.reboots = &reboot.Watcher{Client: b.client, Recorder: b.recorder, ResetInput: func(ctx context.Context, m *model.Machine) plan.ResetInput {
 		return b.resetInput(ctx, m, b.NewID())
 	}}

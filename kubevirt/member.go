@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
@@ -36,26 +37,24 @@ func (b *Backend) claims(namespace string) model.Claims {
 	return b.store.Claim
 }
 
-// mayHoldData is [model.Machine.MayHoldData] for a live machine. Where that relies on the controller, it also reads the
+// dataReason is [model.Machine.DataReason] for a live machine. Where that relies on the controller, it also reads the
 // claims live, which must still be the same.
-func (b *Backend) mayHoldData(ctx context.Context, m *model.Machine) (bool, error) {
-	if !m.IsManagedMember() {
-		return m.MayHoldData(b.claims(m.Namespace), b.Now()), nil
-	}
-	unused := m.UnusedDisks(b.Now())
+func (b *Backend) dataReason(ctx context.Context, m *model.Machine) (record.DataReason, error) {
+	now := b.Now()
+	unused := m.UnusedDisks(now)
 	if unused == nil {
-		return true, nil
+		return m.DataReason(b.claims(m.Namespace), now), nil
 	}
 	for name, reported := range unused.Claims {
 		uid, readable, err := b.client.ReadClaimUID(ctx, m.Sibling(name))
 		if !readable {
-			return true, err
+			return record.DataReason{Cause: record.DataClaimsDenied}, err
 		}
 		if uid != reported && (reported != "" || !b.awaitUnusedClaim(ctx, m, name, uid)) {
-			return true, nil
+			return record.DataReason{Cause: record.DataUnrecorded}, nil
 		}
 	}
-	return false, nil
+	return record.DataReason{}, nil
 }
 
 // awaitUnusedClaim gives the controller a moment to report a claim that CDI has only just created.

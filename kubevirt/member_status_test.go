@@ -52,12 +52,13 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 	s.createMember(t, newControlPlane("cp1"), 0)
 	b, _ := s.startReplicaWith(t, loopbackMedia, func(o *Options) { o.ShowTimeout = time.Millisecond })
 	mayHoldData := func(m *model.Machine) bool {
-		may, err := b.mayHoldData(t.Context(), m)
+		reason, err := b.dataReason(t.Context(), m)
 		require.NoError(t, err)
-		return may
+		return reason.MayHoldData()
 	}
 	require.NoError(t, b.bootActions.CheckData(t.Context(), b.node0(t).Machine, false), "it is no member")
 	require.True(t, mayHoldData(b.systemNamed(t, "prod-0").Machine), "there is no report")
+	require.ErrorContains(t, b.bootActions.CheckData(t.Context(), b.systemNamed(t, "prod-0").Machine, false), "the controller has no record")
 
 	report := b.reportOf(t, "prod-0")
 	report.Unused.Claims["prod-0-root"] = "previous"
@@ -73,7 +74,7 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 	require.True(t, mayHoldData(blank), "the claims cannot be checked")
 	remove()
 	s.Faults().Add(sim.Rule{Resource: "persistentvolumeclaims", Verb: "list", Status: http.StatusInternalServerError})
-	_, err := b.mayHoldData(t.Context(), blank)
+	_, err := b.dataReason(t.Context(), blank)
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 }
 

@@ -32,6 +32,8 @@ type Objects struct {
 // Evidence is what is known about a member's data.
 type Evidence struct {
 	Data v1alpha1.MemberData
+	// DataReason says why [Assess] has not found Data to be Blank.
+	DataReason record.DataReason
 	// Until is when Data changes from FirstInstallation to Used, or the zero time.
 	Until time.Time
 	// Installed is true if the member has been healthy on its root disk.
@@ -66,6 +68,7 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	a.recall()
 	if o.Claims == nil {
 		a.Data, a.Installed = v1alpha1.DataUsed, a.Previous.Installed
+		a.DataReason.Cause = record.DataClaimsDenied
 		return &a.Evidence
 	}
 	a.Disks = o.disks()
@@ -76,13 +79,16 @@ func Assess(o *Objects, now time.Time) *Evidence {
 		a.observeDisk(&a.Disks[i])
 	}
 	if a.isPlain() {
-		a.Data = a.plainData()
+		a.setPlainData()
 		a.findFaults()
 	} else {
 		a.applyRecords()
 	}
 	a.applyConsent()
 	a.setInstalled()
+	if !a.isPlain() && a.Data != v1alpha1.DataBlank {
+		a.DataReason = record.MemberDataReason(a.hasRun())
+	}
 	return &a.Evidence
 }
 

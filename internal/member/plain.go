@@ -23,8 +23,8 @@ func (o *Objects) isPlain() bool {
 	return o.VM.Labels[markers.ManagedBy] != markers.Product && o.VM.Annotations[record.MemberAnnotation] == ""
 }
 
-// plainData applies the server's rule to a plain VM.
-func (a *assessment) plainData() v1alpha1.MemberData {
+// setPlainData applies the server's rule to a plain VM.
+func (a *assessment) setPlainData() {
 	var vmi string
 	if a.VMI != nil {
 		vmi = string(a.VMI.UID)
@@ -39,13 +39,14 @@ func (a *assessment) plainData() v1alpha1.MemberData {
 	spec := TemplateOf(a.VM)
 	for _, v := range spec.Volumes {
 		if isPersistentDisk(spec, v) {
-			vm.Disks = append(vm.Disks, a.originOf(vmpolicy.ClaimName(v)))
+			vm.Disks = append(vm.Disks, a.originOf(v))
 		}
 	}
-	if vm.MayHoldData() {
-		return v1alpha1.DataUsed
+	a.DataReason = vm.DataReason()
+	a.Data = v1alpha1.DataBlank
+	if a.DataReason.MayHoldData() {
+		a.Data = v1alpha1.DataUsed
 	}
-	return v1alpha1.DataBlank
 }
 
 // isPersistentDisk includes hotplugged disks, unlike [DisksOf], because an installer can write to them too.
@@ -60,7 +61,9 @@ func isPersistentDisk(spec *kubevirtv1.VirtualMachineInstanceSpec, v kubevirtv1.
 
 func isMediaDrive(name string) bool { return name == markers.CdDisk || name == record.USBDisk }
 
-func (o *Objects) originOf(claimName string) (d record.Disk) {
+func (o *Objects) originOf(v kubevirtv1.Volume) record.Disk {
+	d := record.Disk{Name: v.Name}
+	claimName := vmpolicy.ClaimName(v)
 	d.HasBlankTemplate = slices.ContainsFunc(o.VM.Spec.DataVolumeTemplates, func(t kubevirtv1.DataVolumeTemplateSpec) bool {
 		return t.Name == claimName && templateFields(&t).IsBlank()
 	})

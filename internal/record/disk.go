@@ -1,7 +1,5 @@
 package record
 
-import "slices"
-
 // PlainVM holds the evidence about the disks of a VM for which the controller keeps no records.
 type PlainVM struct {
 	UID string
@@ -14,15 +12,28 @@ type PlainVM struct {
 	Disks []Disk
 }
 
-// MayHoldData is false only with evidence that each disk began empty, and that no guest has run since.
-func (vm PlainVM) MayHoldData() bool {
-	hasRunGuest := vm.HasStarted && !vm.HasBootedNothing
-	hasOtherOrigin := slices.ContainsFunc(vm.Disks, func(d Disk) bool { return !d.BeganEmpty(vm.UID) })
-	return hasRunGuest || hasOtherOrigin || vm.IsRestoring
+// DataReason is zero only with evidence that each disk began empty, and that no guest has run since.
+func (vm PlainVM) DataReason() DataReason {
+	if vm.IsRestoring {
+		return DataReason{Cause: DataRestoring}
+	}
+	if vm.HasStarted && !vm.HasBootedNothing {
+		return DataReason{Cause: DataStarted}
+	}
+	for _, d := range vm.Disks {
+		if !d.HasBlankTemplate {
+			return DataReason{Cause: DataNoBlankTemplate, Disk: d.Name}
+		}
+		if !d.BeganEmpty(vm.UID) {
+			return DataReason{Cause: DataReusedVolume, Disk: d.Name}
+		}
+	}
+	return DataReason{}
 }
 
 // Disk says where the volume of a VM's disk comes from.
 type Disk struct {
+	Name string
 	// HasBlankTemplate is true if the VM has a [VolumeTemplate] for the disk's claim, and that is blank.
 	HasBlankTemplate bool
 	Claim            ClaimOrigin

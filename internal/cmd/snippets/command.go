@@ -81,7 +81,7 @@ func (f *snippetFlags) addTo(cmd *cobra.Command) {
 	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name)")
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate (default: the server's, if self-signed)")
 	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite the disks of VMs that have already run")
+	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite disks that may contain data, such as those of a used VM or on a separately created PVC")
 }
 
 func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, finder *bmcaccess.Finder) error {

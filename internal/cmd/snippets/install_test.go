@@ -124,7 +124,7 @@ func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 			for _, kind := range []Kind{"ipi", "ztp"} {
 				var warnings string
 				d.snippet(t, Options{Kind: kind, Warn: func(text string) { warnings += text }})
-				require.Contains(t, warnings, "overwrite the disks of prod-1,")
+				require.Regexp(t, `overwrite the disks of prod-1, which may contain data \((the VM has been started|the controller has no record)`, warnings)
 			}
 			for _, kind := range []Kind{"baremetalhost", "capm3", "hosted"} {
 				d.Members = []string{"prod-1"}

@@ -29,7 +29,7 @@ type Options struct {
 	// CAs verify the certificate of the BMC. Insecure tells installers not to verify it.
 	CAs      []*x509.Certificate
 	Insecure bool
-	// Reinstall prints VMs that have already run as if they were new.
+	// Reinstall prints VMs whose disks may contain data as if they were new.
 	Reinstall bool
 	// PullSecret, SSHKey and ImageSet complete the configuration of a new cluster.
 	PullSecret, SSHKey, ImageSet string
@@ -126,16 +126,6 @@ func (s *snippet) check() error {
 		return errors.New("the workers have different architectures; select those of one")
 	}
 	return nil
-}
-
-func (s *snippet) usedHosts() string {
-	var names []string
-	for _, h := range s.Hosts {
-		if h.Used {
-			names = append(names, h.Name)
-		}
-	}
-	return strings.Join(names, ", ")
 }
 
 func (s *snippet) documents() []document {

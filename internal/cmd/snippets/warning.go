@@ -2,10 +2,13 @@ package snippets
 
 import (
 	"crypto/x509"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -26,7 +29,7 @@ func (s *snippet) warn() {
 }
 
 func (s *snippet) installationWarnings() []string {
-	warnings := []string{s.usedWarning(), s.etcdWarning(), s.namespaceWarning()}
+	warnings := append(s.usedWarnings(), s.etcdWarning(), s.namespaceWarning())
 	if s.HasBMC() {
 		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
 	}
@@ -54,15 +57,26 @@ func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string)
 	return warnings
 }
 
-func (s *snippet) usedWarning() string {
-	switch used := s.usedHosts(); {
-	case used == "" || s.For("abi"):
-		return ""
-	case s.For("ipi", "ztp"):
-		return "the installer will overwrite the disks of " + used + ", which may contain data; select others with --member"
-	default:
-		return "printed as externallyProvisioned, because their disks may contain data: " + used + "; use --reinstall to let Metal3 overwrite them"
+// usedWarnings returns one warning for each reason. It names every host, however many there are.
+func (s *snippet) usedWarnings() (warnings []string) {
+	if s.For("abi") {
+		return nil
 	}
+	format := "printed as externallyProvisioned, because their disks may contain data: %s (%s); use --reinstall to let Metal3 overwrite them"
+	if s.For("ipi", "ztp") {
+		format = "the installer will overwrite the disks of %s, which may contain data (%s); select others with --member"
+	}
+	names := map[record.DataReason][]string{}
+	for _, h := range s.Hosts {
+		if h.Used {
+			names[h.DataReason] = append(names[h.DataReason], h.Name)
+		}
+	}
+	for reason, hosts := range names {
+		warnings = append(warnings, fmt.Sprintf(format, strings.Join(hosts, ", "), reason))
+	}
+	slices.Sort(warnings)
+	return warnings
 }
 
 func (s *snippet) etcdWarning() string {

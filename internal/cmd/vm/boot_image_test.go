@@ -123,7 +123,7 @@ func TestDryRunShowsTheRisksAndChangesNothing(t *testing.T) {
 	require.Contains(t, s.boot(t, "vm/prod-0 --dry-run"), "use --reinstall")
 	for _, source := range []string{s.iso, liveFile(t)} {
 		require.Equal(t, `prod-0: after this one boot, the VM boots from disk root
-prod-0: warning: The disks may contain data, which the image may overwrite.
+prod-0: warning: The disks may contain data, which the image may overwrite: the controller has no record that they are unused.
 no check has failed; nothing was changed (dry run)
 `, s.run(t, "boot vm/prod-0 --reinstall --dry-run --iso "+source))
 	}

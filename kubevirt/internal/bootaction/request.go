@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
@@ -19,8 +20,8 @@ type Runner struct {
 	Media *media.Reconciler
 	// NewID returns the random part of a task ID.
 	NewID func() string
-	// MayHoldData reports whether the disks of a live machine may contain data.
-	MayHoldData func(context.Context, *model.Machine) (bool, error)
+	// DataReason says why the disks of a live machine may contain data.
+	DataReason func(context.Context, *model.Machine) (record.DataReason, error)
 }
 
 // Request is one request of KubeVirt.BootImage.
@@ -102,11 +103,12 @@ func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) 
 	if consent || m.ControlPlane() == "" {
 		return nil
 	}
-	used, err := r.MayHoldData(ctx, m)
-	if err != nil || !used {
+	reason, err := r.DataReason(ctx, m)
+	if err != nil || !reason.MayHoldData() {
 		return err
 	}
-	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the image may overwrite. " + remedy.OverwriteData.Text())
+	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the image may overwrite: " +
+		reason.String() + ". " + remedy.OverwriteData.Text())
 }
 
 // isBlank is false for a member that the controller manages, which keeps its own record.
@@ -114,8 +116,8 @@ func (r *Runner) isBlank(ctx context.Context, m *model.Machine) bool {
 	if m.IsManagedMember() {
 		return false
 	}
-	used, err := r.MayHoldData(ctx, m)
-	return err == nil && !used
+	reason, err := r.DataReason(ctx, m)
+	return err == nil && !reason.MayHoldData()
 }
 
 // dryRunApply asks the cluster whether it would admit the change that follows the import.

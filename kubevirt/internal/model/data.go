@@ -11,14 +11,17 @@ import (
 // Claims looks up a PVC. It is nil if the service may not read them.
 type Claims func(Key) record.ClaimOrigin
 
-// MayHoldData reports whether an installer might overwrite something. It is false only with evidence: the controller's
-// for a VM that it manages, and else that of the VM and its PVCs.
-func (m *Machine) MayHoldData(claims Claims, now time.Time) bool {
+// DataReason says why an installer might overwrite something. It is zero only with evidence: the controller's for a VM that
+// it manages, and else that of the VM and its PVCs.
+func (m *Machine) DataReason(claims Claims, now time.Time) record.DataReason {
 	if m.IsManagedMember() {
-		return m.UnusedDisks(now) == nil
+		if m.UnusedDisks(now) != nil {
+			return record.DataReason{}
+		}
+		return record.MemberDataReason(m.HasStarted())
 	}
 	if claims == nil {
-		return true
+		return record.DataReason{Cause: record.DataClaimsDenied}
 	}
 	vm := record.PlainVM{UID: m.VM.UID, HasStarted: m.HasStarted(), HasBootedNothing: m.HasBootedNothing(), IsRestoring: m.IsRestoring()}
 	template := &m.VM.Template
@@ -27,11 +30,11 @@ func (m *Machine) MayHoldData(claims Claims, now time.Time) bool {
 			vm.Disks = append(vm.Disks, m.originOf(d, claims))
 		}
 	}
-	return vm.MayHoldData()
+	return vm.DataReason()
 }
 
 func (m *Machine) originOf(d *Disk, claims Claims) record.Disk {
-	return record.Disk{HasBlankTemplate: d.content == contentBlank, Claim: claims(m.Sibling(d.PVC))}
+	return record.Disk{Name: d.Name, HasBlankTemplate: d.content == contentBlank, Claim: claims(m.Sibling(d.PVC))}
 }
 
 // IsManagedMember reports whether the controller has created or reported on the VM, or on the one that it was copied from.

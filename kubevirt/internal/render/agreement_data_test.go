@@ -145,7 +145,9 @@ func (p *plainVM) requireMayHoldData(t *testing.T, want bool) {
 	}
 	s := renderSystem(m, nil, func(in *Input) { in.Claims = cache.Claim })
 	require.Equal(t, want, overwritesData(s, risk.BootImage), "the server's risk")
-	require.Equal(t, want, member.Assess(objects, modeltest.Noon).Data != v1alpha1.DataBlank, "the controller and the commands")
+	evidence := member.Assess(objects, modeltest.Noon)
+	require.Equal(t, want, evidence.Data != v1alpha1.DataBlank, "the controller and the commands")
+	require.Equal(t, m.DataReason(cache.Claim, modeltest.Noon), evidence.DataReason)
 	require.Equal(t, want, s.KubeVirt.Member.MayHoldData, "the server's member")
 	if want && !m.IsRestoring() { // a restore postpones all overrides
 		require.False(t, cache.WithDiskHistory(m).ShouldBootAfterDisk(model.OnceFromCD, model.Capabilities{}, false), "only a blank disk goes first")

@@ -26,7 +26,7 @@ func Member(m *model.Machine, claims model.Claims, now time.Time) *redfish.Membe
 	return &redfish.Member{
 		Phase: string(phase), Healthy: phase == record.MemberHealthy,
 		Members: int(m.Quorum.Members), HealthyMembers: int(m.Quorum.Healthy), Quorum: quorumStates[m.Quorum.State],
-		Maintenance: m.Maintenance(), MayHoldData: m.MayHoldData(claims, now), DisruptionWarning: DisruptionWarning(m, m.Quorum),
+		Maintenance: m.Maintenance(), MayHoldData: m.DataReason(claims, now).MayHoldData(), DisruptionWarning: DisruptionWarning(m, m.Quorum),
 	}
 }
 

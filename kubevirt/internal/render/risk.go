@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -24,9 +25,13 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 	if claim := m.DeletedClaim(); claim != "" {
 		list = append(list, diskDeleted(claim))
 	}
-	if in.isOutOfDate() || m.MayHoldData(in.Claims, in.Now) {
-		list = append(list, overwrittenByImage(m))
-		list = append(list, overwrittenAtStart(m)...)
+	reason := m.DataReason(in.Claims, in.Now)
+	if !reason.MayHoldData() && in.isOutOfDate() {
+		reason.Cause = record.DataOutOfDate
+	}
+	if reason.MayHoldData() {
+		list = append(list, overwrittenByImage(m, reason))
+		list = append(list, overwrittenAtStart(m, reason)...)
 	}
 	if m.WillHaveHostDevices() {
 		list = append(list, overwrittenHostDevice())
@@ -38,8 +43,8 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 }
 
 // overwrittenByImage is the risk of BootImage, and of the requests that set up such a boot by hand.
-func overwrittenByImage(m *model.Machine) risk.Risk {
-	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite.", "")
+func overwrittenByImage(m *model.Machine, reason record.DataReason) risk.Risk {
+	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite: "+reason.String()+".", "")
 	if armed := m.NextBootWithImage(m.Override()).ArmedInstaller; armed != nil && armed.VirtualCD {
 		r.Actions = []risk.Action{risk.BootImage, risk.Insert}
 	}
@@ -50,12 +55,13 @@ func overwrittenByImage(m *model.Machine) risk.Risk {
 }
 
 // overwrittenAtStart is the same risk once such a boot has been set up, perhaps long ago and by somebody else.
-func overwrittenAtStart(m *model.Machine) []risk.Risk {
+func overwrittenAtStart(m *model.Machine, reason record.DataReason) []risk.Risk {
 	armed := m.NextBoot().ArmedInstaller
 	if armed == nil {
 		return nil
 	}
 	r := risk.ArmedInstaller(describeDevice(armed))
+	r.Message += " They are not known to be blank: " + reason.String() + "."
 	if m.HasRunningGuest() {
 		r.Actions = []risk.Action{risk.Restart} // a power-on changes nothing
 	}

@@ -3,7 +3,7 @@ import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { stableId, systemUri } from './redfish.js';
-import { consentBoxes, risksOf } from './risk.js';
+import { consentBoxes, riskNotices, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -43,8 +43,8 @@ async function insert(device, machine, signal) {
       'The VM is not restarted. If a running guest gets the image only at its next start, the device says so.',
     ),
     medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
-    risks.length > 0 &&
-      ui.notice('Warning', 'The next start boots this image. An installer may then overwrite the disks.'),
+    risks.length > 0 && ui.notice('Warning', 'The next start boots this image.'),
+    ...riskNotices(risks, false),
     ...image.fields,
     ...consentBoxes(risks),
   ];

@@ -35,6 +35,7 @@ func (m *Member) ReadDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 	m.Claims = o.Claims
 	evidence := member.Assess(o, time.Now())
 	m.Data = evidence.Data
+	m.DataReason = evidence.DataReason
 	if i := slices.IndexFunc(evidence.Disks, func(d member.Disk) bool { return d.Fault == member.Terminating }); i >= 0 {
 		m.Doomed = &evidence.Disks[i]
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -25,6 +26,8 @@ type Member struct {
 
 	// Claims holds those of the VM's disks that [Member.ReadDisks] could read, by name.
 	Claims map[string]*corev1.PersistentVolumeClaim
+	// DataReason says why Data is not Blank. ReadDisks sets it.
+	DataReason record.DataReason
 	// Doomed is a disk that only the running guest keeps from being deleted, or nil. ReadDisks sets it.
 	Doomed *member.Disk
 }
