@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -52,10 +52,8 @@ func volumeOf(spec *kubevirtv1.VirtualMachineInstanceSpec, name string) kubevirt
 // DiskClaims returns the names of the PersistentVolumeClaims of a VM's fixed disks, in boot order.
 func DiskClaims(vm *kubevirtv1.VirtualMachine) (names []string) {
 	spec := &vm.Spec.Template.Spec
-	byBootOrder := func(a, b kubevirtv1.Disk) int {
-		return cmp.Compare(ptr.Deref(a.BootOrder, math.MaxUint), ptr.Deref(b.BootOrder, math.MaxUint))
-	}
-	for _, d := range slices.SortedStableFunc(slices.Values(spec.Domain.Devices.Disks), byBootOrder) {
+	order := func(d kubevirtv1.Disk) uint { return ptr.Deref(d.BootOrder, 0) }
+	for _, d := range bootorder.Sorted(spec.Domain.Devices.Disks, order) {
 		if name := ClaimName(volumeOf(spec, d.Name)); name != "" && !isRemovable(spec, d.Name) {
 			names = append(names, name)
 		}

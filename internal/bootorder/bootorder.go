@@ -3,11 +3,12 @@
 //
 // The package does no I/O, and imports only internal/record.
 //
-// Read first: [Of], [Device.CanBoot], [Sequence.Guest].
+// Read first: [Tried], [Device.CanBoot], [Sequence.Guest].
 package bootorder
 
 import (
 	"cmp"
+	"math"
 	"slices"
 )
 
@@ -59,20 +60,38 @@ func (d Device) CanBoot() bool {
 // Sequence lists devices in the order in which the firmware tries them. It goes on to the next if one does not boot.
 type Sequence []Device
 
-// Of returns the sequence of a spec's devices. The firmware never tries one without a bootOrder, except that libvirt
-// gives one to the first disk if no device has any.
-func Of(devices []Device) Sequence {
-	ordered := slices.DeleteFunc(slices.Clone(devices), func(d Device) bool { return d.Order <= 0 })
+// Sorted returns the items by their bootOrder. Those without one, for which order returns 0, follow as they are listed.
+func Sorted[T any, N int64 | uint](items []T, order func(T) N) []T {
+	rank := func(item T) uint64 {
+		if n := order(item); n > 0 {
+			return uint64(n)
+		}
+		return math.MaxUint64
+	}
+	sorted := slices.Clone(items)
+	slices.SortStableFunc(sorted, func(a, b T) int { return cmp.Compare(rank(a), rank(b)) })
+	return sorted
+}
+
+// Tried returns the items that the firmware tries, in that order. It never tries a device without a bootOrder, except
+// that libvirt gives one to the first disk if no device has any.
+func Tried[T any](items []T, describe func(T) Device) []T {
+	order := func(item T) int64 { return describe(item).Order }
+	ordered := slices.DeleteFunc(Sorted(items, order), func(item T) bool { return order(item) <= 0 })
 	if len(ordered) > 0 {
-		slices.SortStableFunc(ordered, func(a, b Device) int { return cmp.Compare(a.Order, b.Order) })
 		return ordered
 	}
-	for _, d := range devices {
-		if d.Kind == Disk && d.CanBoot() {
-			return Sequence{d}
+	for _, item := range items {
+		if d := describe(item); d.Kind == Disk && d.CanBoot() {
+			return []T{item}
 		}
 	}
 	return nil
+}
+
+// Of returns the sequence of a spec's devices.
+func Of(devices []Device) Sequence {
+	return Tried(devices, func(d Device) Device { return d })
 }
 
 // BootsInstallerFirst reports whether a CD or the network can boot before any disk.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"net"
 	"slices"
 
@@ -12,6 +11,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -137,13 +137,10 @@ func (h *host) rootDisk() (root kubevirtv1.Disk, found bool) {
 	if len(disks) == 0 {
 		return root, false
 	}
-	rank := func(d kubevirtv1.Disk) uint {
-		if d.Name == vmpolicy.RootDisk {
-			return 0
-		}
-		return *cmp.Or(d.BootOrder, new(uint(math.MaxUint)))
+	if i := slices.IndexFunc(disks, func(d kubevirtv1.Disk) bool { return d.Name == vmpolicy.RootDisk }); i >= 0 {
+		return disks[i], true
 	}
-	return slices.MinFunc(disks, func(a, b kubevirtv1.Disk) int { return cmp.Compare(rank(a), rank(b)) }), true
+	return bootorder.Sorted(disks, func(d kubevirtv1.Disk) uint { return ptr.Deref(d.BootOrder, 0) })[0], true
 }
 
 // disksByBus omits CD drives.

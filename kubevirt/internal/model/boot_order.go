@@ -1,7 +1,6 @@
 package model
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -78,7 +77,10 @@ func (l BootDevices) WithImageIn(drive string) BootDevices {
 
 // resolveDuplicates renumbers the user's boot orders permanently if a saved one has since been given to another device.
 func (l BootDevices) resolveDuplicates() {
-	ordered := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 }).UserSequence()
+	current := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 && d.UserOrder == d.Order })
+	saved := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 && d.UserOrder != d.Order })
+	// Of two equal boot orders, the one that the user has set most recently comes first.
+	ordered := slices.Concat(current, saved).UserSequence()
 	for i, number := range ordered.IncreasingOrders() {
 		ordered[i].UserOrder = number
 	}
@@ -106,30 +108,13 @@ func (r OrderChange) userOrder(current int64) int64 {
 	return current
 }
 
-// UserSequence returns the boot sequence that the user defined. Without any bootOrder, libvirt boots the first disk.
+// UserSequence returns what the firmware would try with the user's own boot orders.
 func (l BootDevices) UserSequence() BootDevices {
-	ordered := l.Filter(func(d *BootDevice) bool { return d.UserOrder > 0 })
-	slices.SortStableFunc(ordered, func(a, b *BootDevice) int {
-		// Of two equal boot orders, the one that the user set most recently comes first.
-		return cmp.Or(cmp.Compare(a.UserOrder, b.UserOrder), -cmp.Compare(tieBreak(a), tieBreak(b)))
+	return bootorder.Tried(l, func(d *BootDevice) bootorder.Device {
+		device := d.device()
+		device.Order = d.UserOrder
+		return device
 	})
-	if len(ordered) > 0 {
-		return ordered
-	}
-	for _, d := range l {
-		if d.isBootableDisk() {
-			return BootDevices{d}
-		}
-	}
-	return nil
-}
-
-// tieBreak returns 1 if the user set the device's current boot order.
-func tieBreak(d *BootDevice) int {
-	if d.Order == d.UserOrder {
-		return 1
-	}
-	return 0
 }
 
 func (l BootDevices) Filter(keep func(*BootDevice) bool) BootDevices {
