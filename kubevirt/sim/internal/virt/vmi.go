@@ -186,23 +186,39 @@ func (v *Virt) requeueIfPending(vmi *vmiObject, d time.Duration) bool {
 // terminateVMI moves a VMI and its pod to a final phase. results are the guest's status annotations, if any.
 func (v *Virt) terminateVMI(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePhase, results map[string]string) error {
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { dom.terminal.Close() })
-	if err := v.updateLauncher(vmi, func(p *corev1.Pod) { v.setPodEnded(p, phase) }); err != nil {
+	var isPodDeleted bool
+	err := v.updateLauncher(vmi, func(p *corev1.Pod) {
+		isPodDeleted = p.DeletionTimestamp != nil
+		v.setPodEnded(p, phase)
+	})
+	if err != nil {
 		return err
 	}
 	v.recordEvent(vmi, "Stopped", "The machine has ended, phase "+string(phase))
+	// When a guest exits by itself, virt-handler reports that before virt-controller sees the pod end.
+	if phase == kubevirtv1.Succeeded && !isPodDeleted && vmi.DeletionTimestamp == nil {
+		if err := v.updateVMI(vmi, func(vmi *vmiObject) { v.setFinal(vmi, phase, results) }); err != nil {
+			return err
+		}
+	}
 	return v.updateVMI(vmi, func(vmi *vmiObject) {
-		if vmi.IsFinal() {
-			return
-		}
-		delete(vmi.Annotations, guest.KeyDo)
-		setGuestAnnotations(vmi, results)
-		for _, c := range []kubevirtv1.VirtualMachineInstanceConditionType{kubevirtv1.VirtualMachineInstanceAgentConnected,
-			kubevirtv1.VirtualMachineInstancePaused, kubevirtv1.VirtualMachineInstanceSynchronized, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)} {
-			removeVMICondition(vmi, c)
-		}
+		v.setFinal(vmi, phase, results)
 		v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionFalse, kubevirtv1.PodTerminatingReason, "virt-launcher pod is terminating")
-		v.setPhase(vmi, phase)
 	})
+}
+
+func (v *Virt) setFinal(vmi *vmiObject, phase kubevirtv1.VirtualMachineInstancePhase, results map[string]string) {
+	if vmi.IsFinal() {
+		return
+	}
+	delete(vmi.Annotations, guest.KeyDo)
+	setGuestAnnotations(vmi, results)
+	for _, c := range []kubevirtv1.VirtualMachineInstanceConditionType{kubevirtv1.VirtualMachineInstanceAgentConnected,
+		kubevirtv1.VirtualMachineInstancePaused, kubevirtv1.VirtualMachineInstanceSynchronized, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)} {
+		removeVMICondition(vmi, c)
+	}
+	v.setVMICondition(vmi, kubevirtv1.VirtualMachineInstanceReady, corev1.ConditionFalse, kubevirtv1.GuestNotRunningReason, "Guest VM is not reported as running")
+	v.setPhase(vmi, phase)
 }
 
 // finalizeVMI completes the deletion of a terminated VMI or its pod.
