@@ -163,8 +163,8 @@ func TestBootImageYieldsToOtherClients(t *testing.T) {
 		"Cancelled by ForceOff": func(t *testing.T, f *bootFixture) { f.reset(t, redfish.ResetForceOff) }, // the VM is off already
 		"started or stopped":    func(t *testing.T, f *bootFixture) { f.patchVM(t, `{"spec":{"runStrategy":"Always"}}`) },
 		"Another image": func(t *testing.T, f *bootFixture) {
-			f.eject(t, "node-0")
-			f.insert(t, "node-0", f.images.URL+"/b.iso")
+			_, err := f.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: f.images.URL + "/b.iso", Replace: true})
+			require.NoError(t, err)
 			f.waitForNode0(t, hasCDState(model.MediaReady))
 		},
 	} {

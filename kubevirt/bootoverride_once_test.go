@@ -120,10 +120,14 @@ func TestExpectedPowerOffAfterOnceStaysOff(t *testing.T) {
 
 func TestRebootFollowsAChangedContinuousOverride(t *testing.T) {
 	t.Parallel()
-	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia)
+	var clock offsetClock
+	b, _ := startCluster(t).startReplicaWith(t, loopbackMedia, clock.install)
 	installer := b.bootFromCD(t, redfish.BootContinuous)
-	b.configure(t, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
+	require.True(t, b.selectDisk(t, "node-0"))
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.StatusStrategy == m.VM.RunStrategy })
 	b.triggerGuestAction(t, "reboot")
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.IsHeld() && !m.Hold().Off.IsZero() }) // it looks like a power-off
+	clock.expireTimeouts(b)
 	b.requireBootFromDiskAfter(t, installer)
 }
 

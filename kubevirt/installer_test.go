@@ -70,6 +70,40 @@ func TestDeployedSystemBootsOnceUnderAlways(t *testing.T) {
 	}
 }
 
+func TestDeployedSystemBootsOnceAfterTheAgentWasRestarted(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		release     string
+		ejectsFirst bool
+	}{
+		"rebootPolicy":    {"1.9", false},
+		"no rebootPolicy": {"1.7", false},
+		"a live eject":    {"1.9", true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b, _ := startClusterWith(t, sim.Options{KubeVirt: tc.release, Delays: noDelays()}).startReplicaWith(t, loopbackMedia)
+			agent := b.bootFromCD(t, redfish.BootOnce)
+			b.setDiskContent(t, "blank")
+			b.evict(t)
+			b.waitForNextGuest(t, agent.VMI.UID)
+			b.waitForBoots(t, "cd cd")
+			b.setDiskContent(t, "os")
+			if tc.ejectsFirst {
+				b.eject(t, "node-0")
+				b.waitForNode0(t, func(m *model.Machine) bool { return m.VMI.Hardware.Drive(redfish.MediaCd).PVC == "" })
+			}
+			require.True(t, b.selectDisk(t, "node-0"))
+			b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.StatusStrategy == m.VM.RunStrategy })
+			b.powerOffFromInside(t)
+
+			b.reset(t, redfish.ResetOn)
+			b.waitForEndOfHold(t, model.Always)
+			b.waitForBoots(t, "cd cd root")
+		})
+	}
+}
+
 // virt-handler reports a clean power-off as Failed if its update of the VMI's status conflicts.
 func TestDeployedSystemBootsOnceAfterAFailedVMI(t *testing.T) {
 	t.Parallel()

@@ -47,13 +47,18 @@ func (s *testCluster) vmClient(namespace string) virtclient.VirtualMachineInterf
 // createMember creates a member VM as the controller does, with an OS on its disks.
 func (s *testCluster) createMember(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, index int) *kubevirtv1.VirtualMachine {
 	t.Helper()
+	return s.createMemberWith(t, plane, index, allCapabilities)
+}
+
+func (s *testCluster) createMemberWith(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, index int, caps vmpolicy.Capabilities) *kubevirtv1.VirtualMachine {
+	t.Helper()
 	volumes := containerizeddataimporter.NewForConfigOrDie(s.RESTConfig()).CdiV1beta1().DataVolumes(plane.Namespace)
 	for _, disk := range vmpolicy.DataVolumes(plane, index) {
 		disk.Annotations = map[string]string{guest.KeyContent: "os"}
 		_, err := volumes.Create(t.Context(), disk, metav1.CreateOptions{})
 		require.NoError(t, err)
 	}
-	vm, err := vmpolicy.Machine(plane, index, allCapabilities)
+	vm, err := vmpolicy.Machine(plane, index, caps)
 	require.NoError(t, err)
 	vm.OwnerReferences = nil // the simulator has no control planes
 	vm, err = s.vmClient(plane.Namespace).Create(t.Context(), vm, metav1.CreateOptions{})

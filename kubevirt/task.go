@@ -73,7 +73,7 @@ func (s *system) CancelTask(ctx context.Context, id redfish.TaskID) error {
 
 // awaitCancellation succeeds only once it is certain that no guest boots the image.
 func (b *Backend) awaitCancellation(ctx context.Context, m *model.Machine) error {
-	b.awaitEffect(ctx, m, func(m *model.Machine) bool { return !m.HasVM() || !m.BootAction().Is(model.ActionCancelling) })
+	b.awaitEffect(ctx, m, hasNothingToUndo)
 	m = b.store.Get(m.Key)
 	switch {
 	case !m.HasVM():
@@ -85,6 +85,10 @@ func (b *Backend) awaitCancellation(ctx context.Context, m *model.Machine) error
 	default:
 		return nil
 	}
+}
+
+func hasNothingToUndo(m *model.Machine) bool {
+	return !m.HasVM() || !m.BootAction().Is(model.ActionCancelling)
 }
 
 var _ redfish.TaskFinder = (*Backend)(nil)

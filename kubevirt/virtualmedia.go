@@ -58,41 +58,43 @@ func (s *system) AuthorizeMedia(ctx context.Context) error { return s.authorize(
 
 // EjectMedia implements [redfish.Machine].
 func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
-	return s.changeMedium(ctx, device, func(medium *model.Medium) *model.Medium {
-		if medium.Is(model.MediaEmpty) {
-			return medium
+	m, err := s.beginChange(ctx)
+	if err != nil {
+		return err
+	}
+	b := s.backend
+	err = b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+		patch := b.media.EjectPatch(ctx, m, device)
+		if patch.IsEmpty() {
+			return false, nil
 		}
-		return medium.AsEjected(s.backend.Now())
+		if err := plan.CheckMutable(m, device); err != nil {
+			return false, err
+		}
+		return b.client.ClassifyError(m, plan.Call{}, b.client.PatchVM(ctx, m, patch))
 	})
+	if err == nil && device == redfish.MediaCd {
+		b.awaitEffect(ctx, m, hasNothingToUndo) // a VMI that is starting keeps the image until then
+	}
+	return err
 }
 
 // VerifyMedia implements [redfish.Machine].
 func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify bool) error {
-	b := s.backend
-	return s.changeMedium(ctx, device, func(medium *model.Medium) *model.Medium {
-		if medium == nil {
-			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
-		}
-		return medium.WithVerifySetting(verify)
-	})
-}
-
-// changeMedium replaces the device's medium, which may be nil, unless change returns the same pointer.
-func (s *system) changeMedium(ctx context.Context, device redfish.MediaID, change func(*model.Medium) *model.Medium) error {
 	m, err := s.beginChange(ctx)
 	if err != nil {
 		return err
 	}
 	b := s.backend
 	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
-		next := change(m.Medium(device))
-		if next == m.Medium(device) {
-			return false, nil
-		}
 		if err := plan.CheckMutable(m, device); err != nil {
 			return false, err
 		}
-		return b.client.ClassifyError(m, plan.Call{}, b.media.SetMedium(ctx, m, device, next))
+		medium := m.Medium(device)
+		if medium == nil {
+			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
+		}
+		return b.client.ClassifyError(m, plan.Call{}, b.media.SetMedium(ctx, m, device, medium.WithVerifySetting(verify)))
 	})
 }
 

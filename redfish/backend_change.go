@@ -36,6 +36,8 @@ type Change struct {
 	SecureBoot *bool
 	// Order lists the IDs of all [Boot].Devices in the new boot order.
 	Order []string
+	// EnableDevice takes a device out of [Boot].Disabled.
+	EnableDevice *BootDevice
 	// AssetTag applies to the next start. Reads reflect it immediately. "" clears it.
 	AssetTag *string
 	// Indicator and IndicatorActive are two views of one state. [Change.Resolve] merges them into Indicator.
@@ -222,6 +224,9 @@ func (c *Change) auditAttrs() []slog.Attr {
 	}
 	if c.Order != nil {
 		attrs = append(attrs, slog.String("order", text.Truncate(strings.Join(c.Order, " "), maxShownPath)))
+	}
+	if c.EnableDevice != nil {
+		attrs = append(attrs, slog.String("enableDevice", c.EnableDevice.ID))
 	}
 	if c.AssetTag != nil {
 		attrs = append(attrs, slog.String("assetTag", text.Truncate(*c.AssetTag, maxShownValue)))

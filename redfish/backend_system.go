@@ -153,6 +153,8 @@ type Boot struct {
 	HTTPURI string       // the image for BootHTTP, if any
 	Targets []BootSource // allowable
 	Devices []BootDevice // in boot order
+	// Disabled lists those of Devices that are skipped unless the override selects them.
+	Disabled []BootDevice
 }
 
 // BootDevice is a boot candidate; it becomes a BootOption.

@@ -61,6 +61,22 @@ func TestPatchesThatChangeNothingAreAccepted(t *testing.T) {
 	}
 }
 
+func TestDisabledBootOptionCanBeWrittenBackOrEnabled(t *testing.T) {
+	const option = node0 + "/BootOptions/Boot7B1B"
+	f := newBackend()
+	m := f.machines[0]
+	m.Boot.Disabled = m.Boot.Devices[:1]
+	service := redfish.New(options(f))
+
+	resp := serve(service, patch(option, `{"BootOptionEnabled":false}`))
+	require.Equal(t, http.StatusOK, resp.Code)
+	require.Contains(t, resp.Body.String(), `"BootOptionEnabled":false`)
+	require.Empty(t, m.changes)
+
+	require.Equal(t, http.StatusOK, serve(service, patch(option, `{"BootOptionEnabled":true}`)).Code)
+	require.Equal(t, []redfish.Change{{EnableDevice: &m.Boot.Devices[0]}}, m.changes)
+}
+
 // Some clients read Boot, change a member and write the whole object back, annotations and links included.
 func TestWholeBootObjectCanBeWrittenBack(t *testing.T) {
 	f := newBackend()

@@ -59,36 +59,57 @@ func bootOptionCollection(_ *Service, m *System, _ map[string]string) (resource,
 	return newCollection(uri, schemaBootOptionCollection, "Boot Options", linksTo(uri, bootOptionIDs(m))), nil
 }
 
+// findBootOption returns the device with that BootOptionReference, or ErrNotFound.
+func findBootOption(m *System, id string) (device BootDevice, enabled bool, err error) {
+	i := slices.Index(bootOptionIDs(m), id)
+	if i < 0 {
+		return BootDevice{}, false, ErrNotFound
+	}
+	return m.Boot.Devices[i], !slices.Contains(m.Boot.Disabled, m.Boot.Devices[i]), nil
+}
+
 func bootOptionResource(_ *Service, m *System, vars map[string]string) (resource, error) {
-	for i, id := range bootOptionIDs(m) {
-		if id != vars["BootOptionId"] {
-			continue
-		}
-		device := m.Boot.Devices[i]
-		return bootOption{
-			head:      newHead(systemURI(m.ID)+"/BootOptions/"+id, schemaBootOption, "Boot Option "+id),
-			Reference: id, DisplayName: string(device.Source) + " " + device.ID, Enabled: true, Alias: device.Source,
-			Writeable: bootOptionWritable.names(""),
-		}, nil
+	id := vars["BootOptionId"]
+	device, enabled, err := findBootOption(m, id)
+	if err != nil {
+		return nil, err
 	}
-	return nil, ErrNotFound
+	return bootOption{
+		head:      newHead(systemURI(m.ID)+"/BootOptions/"+id, schemaBootOption, "Boot Option "+id),
+		Reference: id, DisplayName: string(device.Source) + " " + device.ID, Enabled: enabled, Alias: device.Source,
+		Writeable: new(Change).bootOptionSetters(device, enabled).names(""),
+	}, nil
 }
 
-// patchBootOption accepts only BootOptionEnabled=true: a device that is not bootable has no boot option.
 func patchBootOption(req *request) error {
-	return req.servePatch(bootOptionWritable, func() error { return nil })
+	m, err := req.machine()
+	if err != nil {
+		return err
+	}
+	device, enabled, err := findBootOption(m.Describe(), req.vars["BootOptionId"])
+	if err != nil {
+		return err
+	}
+	var change Change
+	return req.servePatch(change.bootOptionSetters(device, enabled), func() error { return req.configure(m, change) })
 }
 
-var bootOptionWritable = writable{"BootOptionEnabled": func(value json.RawMessage) MessageID {
-	var enabled *bool
-	switch err := json.Unmarshal(value, &enabled); {
-	case err != nil || enabled == nil:
-		return MsgPropertyValueTypeError
-	case !*enabled:
-		return MsgPropertyValueNotInList
-	}
-	return ""
-}}
+// bootOptionSetters let a client enable an option that the backend has disabled, but not disable one.
+func (c *Change) bootOptionSetters(device BootDevice, isEnabled bool) writable {
+	return writable{"BootOptionEnabled": func(value json.RawMessage) MessageID {
+		var wanted *bool
+		if err := json.Unmarshal(value, &wanted); err != nil || wanted == nil {
+			return MsgPropertyValueTypeError
+		}
+		if isEnabled && !*wanted {
+			return MsgPropertyValueNotInList
+		}
+		if !isEnabled && *wanted {
+			c.EnableDevice = &device
+		}
+		return ""
+	}}
+}
 
 // bootNextID returns "" if BootNext is unset or its device is gone.
 func bootNextID(m *System) string {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -24,11 +25,16 @@ func (m *Member) checkBoot(isConnected bool) {
 // keepsDisc is false after an eject, which is the user's word that the installation is over. The disc may remain in the
 // VMI until the next start.
 func (m *Member) keepsDisc() bool {
-	return bootSequence(&m.VMI.Spec).HasDisc() && bootSequence(nextSpec(m)).HasDisc()
+	next := nextSpec(m)
+	if next == nil || !bootSequence(&m.VMI.Spec).HasDisc() {
+		return false
+	}
+	// The server can take its image out of the boot order, which is nobody's word.
+	return bootSequence(next).HasDisc() || mediumOf(next, markers.CdDisk) == bootorder.AnyContent
 }
 
 func (m *Member) triesNetworkOnce() bool {
-	isOneTimeBoot := m.VMI != nil && m.installerBoot().VMI != ""
+	isOneTimeBoot := m.VMI != nil && m.installerBoot().VMI != "" && !m.installerBoot().Continued
 	return isOneTimeBoot && bootSequence(&m.VMI.Spec).OneTimeTarget().Kind == bootorder.Network
 }
 

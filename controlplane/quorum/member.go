@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // Member is one VM of a control plane: its observed state and the phase derived from it.
@@ -135,10 +136,15 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 // mayRunDisc reports whether a live ISO with a guest agent may be posing as the installed system. An installer's reboot
 // rules that out, but a restart after the timeout does not: that may be the eviction of a stalled member.
 func (m *Member) mayRunDisc(t Timing) bool {
+	if !m.Disc || m.Installed {
+		return false
+	}
 	since := m.installerStart()
 	rebooted := m.Started.After(since) && m.Started.Before(since.Add(t.Install))
 	startedForInstaller := m.installerBoot().VMI != "" // as for a second attempt, which is no reboot either
-	return m.Disc && !m.Installed && (!rebooted || startedForInstaller)
+	// The server tells a reboot from an eviction, a crash or a power cut.
+	wasInterrupted := m.VM != nil && record.IsInstalling(m.VM.Annotations[markers.MediaCd])
+	return !rebooted || startedForInstaller || wasInterrupted
 }
 
 // installerStart returns when the installation began. If the controller has seen no VMI before this one, the server's

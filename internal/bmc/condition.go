@@ -4,4 +4,5 @@ package bmc
 const ShuttingDown = "The guest is shutting down."
 
 // BootPending is the message of the condition of a system that KubeVirt.BootImage has yet to start or restart.
+// Commands and servers of different releases know the condition by it, so it must not be reworded.
 const BootPending = "An image is being imported, and the VM will then boot from it. To prevent that, cancel the task or power the VM off."

@@ -27,6 +27,11 @@ type Installation struct {
 	Since time.Time `json:"since,omitzero"`
 	// Again is true if this record has replaced that of an earlier installer of the VM.
 	Again bool `json:"again,omitempty"`
+	// Continued is true if the VMI has no one-time boot of its own. It follows an installer that was not seen to finish,
+	// and has that image behind its disk.
+	Continued bool `json:"continued,omitempty"`
+	// Rebooted is true if the serial console log shows that the installer has run and then rebooted.
+	Rebooted bool `json:"rebooted,omitempty"`
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
 	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock.
@@ -116,7 +121,8 @@ const MaxInstallerRun = 30 * 24 * time.Hour
 // that anything was installed.
 func (r Installation) MayRunInstaller(uid string, now time.Time) bool {
 	expired := !r.Since.IsZero() && now.Sub(r.Since) >= MaxInstallerRun
-	return r.Describes(uid) && !r.Disk && !expired
+	hasBootedInstaller := !r.Continued || r.HasStartedInstaller()
+	return r.Describes(uid) && hasBootedInstaller && !r.Disk && !expired
 }
 
 // HasFinished reports whether the VM has gone on from the installer to its disk.

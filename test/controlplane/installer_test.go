@@ -123,6 +123,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 		require.Contains(t, boot(1, member, e.iso(), "--restart"), "use --reinstall")
 	}
 
+	b.waitSystem("cp-2", `"State":"Started"`)
 	e.startController()
 	for i := range 2 {
 		m := p.waitPhase(i, v1alpha1.MemberHealthy)
@@ -130,13 +131,41 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "use --reinstall")
 	}
 	stopped := p.waitPhase(2, v1alpha1.MemberInstalling)
-	require.Contains(t, stopped.Message, "may be running from the inserted ISO")
+	require.Contains(t, stopped.Message, "booted from CD")
 	require.Equal(t, v1alpha1.DataUsed, stopped.Data)
 	for _, member := range []string{"cp-0", "cp-1", "cp-2"} {
 		e.eventually("no record outlives the installer of "+member, func() bool {
 			installation := record.ParseInstallation(e.vm(member).Annotations[record.InstallationAnnotation])
 			return installation.VMI == "" || installation.Describes(string(e.vmi(member).UID))
 		})
+	}
+}
+
+// The live system has a guest agent, so it passes every check. LAB_GATES decides whether there is rebootPolicy.
+func TestMemberThatIsRestartedInItsLiveISOStaysInstalling(t *testing.T) {
+	e := newEnv(t)
+	b := e.startBMC()
+	p := e.createPlane("cp", "{replicas: 1, cpu: 2, memory: 4Gi, terminationGracePeriodSeconds: 30, health: {stabilization: 1s}, bmc: {url: '"+b.URL+"'}}",
+		guestSpec(guest.KeyAgent, "always"), "{template: {spec: {domain: {devices: {logSerialConsole: false}}}}}")
+	b.waitStatus(b.login(p.waitPhase(0, v1alpha1.MemberOff).BMCSecretName), "cp-0", http.StatusOK)
+	b.waitSystem("cp-0", `"MayHoldData":false`)
+	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeUnsharedImage(e, "live"))
+
+	for _, interrupt := range []func(){
+		func() {
+			e.kubectl("delete", "pod", "-l", "kubevirt.io=virt-launcher", "--wait=false").succeeds()
+		},
+		func() { e.annotateGuest("cp-0", guest.KeyDo, "crash") },
+		func() { b.reset("cp-0", "ForceRestart") },
+	} {
+		p.waitPhase(0, v1alpha1.MemberInstalling)
+		previous := e.vmi("cp-0").UID
+		interrupt()
+		e.eventually("the live system is ready again", func() bool {
+			vmi := e.vmi("cp-0")
+			return vmi.UID != previous && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk && !upSince(vmi).IsZero()
+		})
+		harness.Consistently(e, 4*time.Second, func() bool { return !p.waitPhase(0, v1alpha1.MemberInstalling).Installed }, "the member is not installed")
 	}
 }
 

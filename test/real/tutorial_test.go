@@ -12,8 +12,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
@@ -95,6 +98,7 @@ func runTutorial(t *testing.T, helmPath string, v *vm) {
 	for _, step := range tutorial.Read(t, "../../docs/tutorials/install-a-vm.md") {
 		if strings.HasPrefix(step.Script, "kubevirt-redfish eject") { // the page tells the reader to wait
 			await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
+			v.awaitSpentImage()
 		}
 		if strings.HasPrefix(step.Script, "kubevirt-redfish console") {
 			reader.Watch(t, step)
@@ -122,6 +126,8 @@ func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
 	v.bootLocalISO()
 	v.awaitAgent("system")
 	require.Equal(t, oneInstallation, v.bootLog())
+	v.awaitSpentImage()
+	t.Logf("the VMI after the installer's reboot still tries the image: %t", triesImage(&v.vmi().Spec))
 
 	v.bootLocalISO("--restart", "--reinstall")
 	want := slices.Repeat(oneInstallation, 2)
@@ -135,6 +141,20 @@ func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
 	await(t, "only the disk and the second image to remain", func() string {
 		return kubectl(t, "-n", v.namespace, "get", "pvc", "-o", "jsonpath={.items[*].spec.storageClassName}")
 	}, func(classes string) bool { return classes == "lab-local lab-local" })
+}
+
+// awaitSpentImage waits until the image has left the boot order of the next VMI.
+func (v *vm) awaitSpentImage() {
+	v.t.Helper()
+	await(v.t, "the image to leave the boot order", func() bool {
+		object, err := v.cluster.virt.KubevirtV1().VirtualMachines(v.namespace).Get(v.t.Context(), v.name, metav1.GetOptions{})
+		require.NoError(v.t, err)
+		return triesImage(&object.Spec.Template.Spec)
+	}, func(isTried bool) bool { return !isTried })
+}
+
+func triesImage(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
+	return slices.ContainsFunc(spec.Domain.Devices.Disks, func(d kubevirtv1.Disk) bool { return d.Name == markers.CdDisk && d.BootOrder != nil })
 }
 
 func (v *vm) bootCommand(path string, flags ...string) *exec.Cmd {

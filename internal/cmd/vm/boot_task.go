@@ -160,7 +160,7 @@ func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure e
 		return fmt.Errorf("%w; %s", failure, b.cancelTask(ctx, monitor))
 	default:
 		b.mayContinue = true
-		return fmt.Errorf("%w; the BMC will still start the VM when it can, unless `power off` or the web UI cancels that", failure)
+		return fmt.Errorf("%w; the BMC will still start the VM when it can, unless `eject` or the web UI cancels that", failure)
 	}
 }
 

@@ -2,9 +2,14 @@ package vm
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -48,7 +53,37 @@ func (e *ejectOperation) run(ctx context.Context) error {
 	} else {
 		e.report("no image is inserted")
 	}
+	if e.before.isBootPending() {
+		return e.confirmCancellation(ctx)
+	}
 	return nil
+}
+
+// cancellationTimeout is far longer than another replica needs to see a change. Tests lower it.
+var cancellationTimeout = 30 * time.Second
+
+// confirmCancellation fails if the boot goes on, as it does on the server of an earlier release, or if the eject came too late.
+func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, cancellationTimeout)
+	defer cancel()
+	var after resource
+	err := e.poll(ctx, e.systemPath(), func(system resource) (bool, error) {
+		after = system
+		return !system.isBootPending(), nil
+	})
+	if err != nil {
+		return fmt.Errorf("the boot of an image is still pending, as with a server that is older than this command; cancel it in the web UI or with `power off`: %w", err)
+	}
+	hasNewGuest := after.Oem.KubeVirt.InstanceUID != "" && after.Oem.KubeVirt.InstanceUID != e.before.Oem.KubeVirt.InstanceUID
+	if hasNewGuest || after.Boot.isArmed() && after.Boot.targetsCD() {
+		return errors.New("the import has ended meanwhile, so the VM may have been started with the image; check `power status`")
+	}
+	e.report("cancelled the pending boot")
+	return nil
+}
+
+func (r resource) isBootPending() bool {
+	return slices.ContainsFunc(r.Status.Conditions, func(c message) bool { return c.Message == bmc.BootPending })
 }
 
 func (b targetBMC) clearBootOverride(ctx context.Context) error {

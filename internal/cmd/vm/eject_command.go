@@ -15,9 +15,10 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	f := targetFlags{factory: factory}
 	var force, clearAny bool
 	cmd := &cobra.Command{
-		Use:     "eject NAME|vm/NAME...",
-		Short:   "Eject the image from VMs or a control plane",
-		Long:    "Uses Redfish to eject the image from each VM, which frees its volume. It also clears a boot override for the CD.\n\n" + selectionHelp,
+		Use:   "eject NAME|vm/NAME...",
+		Short: "Eject the image from VMs or a control plane",
+		Long: "Uses Redfish to eject the image from each VM, which frees its volume. It also cancels a boot that has not\n" +
+			"started yet, and clears a boot override for the CD.\n\n" + selectionHelp,
 		Example: cmdutil.Example("eject vm/vm-1 -n cp1", "eject prod -n cp1"),
 		Args:    f.validate,
 	}

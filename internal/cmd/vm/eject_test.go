@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -61,4 +62,26 @@ func TestEjectDisarmsAForgottenInstallerOfARunningGuest(t *testing.T) {
 	require.Regexp(t, "boot from interface .*use --reinstall", s.run(t, "power restart vm/prod-0"))
 	require.Contains(t, s.run(t, "eject vm/prod-0 --clear-override"), "cleared the boot override")
 	require.NotContains(t, s.run(t, "power restart vm/prod-0 --force"), "error")
+}
+
+func (s *testEnv) beginSlowBoot(t *testing.T) {
+	t.Helper()
+	s.sendAsScript(t, http.MethodPost, "/Actions/Oem/KubeVirt.BootImage", `{"Image":"`+s.images+`/slow.iso"}`)
+	t.Cleanup(func() { close(s.slow) })
+}
+
+func TestEjectCancelsAPendingBoot(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.beginSlowBoot(t)
+	require.Regexp(t, `nextBoot:\s+- the virtual CD`, s.run(t, "power status vm/prod-0 -o yaml"))
+	require.Contains(t, s.run(t, "eject vm/prod-0"), "prod-0: cancelled the pending boot\n")
+	require.NotContains(t, s.run(t, "list -n default"), "BootPending")
+}
+
+func TestEjectFailsIfTheServerKeepsAPendingBoot(t *testing.T) {
+	defer func(timeout time.Duration) { cancellationTimeout = timeout }(cancellationTimeout)
+	cancellationTimeout = 100 * time.Millisecond
+	s := newTestEnv(t, respondIf(http.StatusNoContent, func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, ".EjectMedia") }))
+	s.beginSlowBoot(t)
+	require.Contains(t, s.run(t, "eject vm/prod-0"), "failed: the boot of an image is still pending")
 }

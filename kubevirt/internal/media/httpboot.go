@@ -14,9 +14,15 @@ import (
 )
 
 // MediumFor returns the medium that the virtual CD must have after a change of the boot settings. That is the current
-// one, possibly nil, unless the change concerns the target UefiHttp. It may probe the image, but writes nothing.
+// one, possibly nil, unless the change concerns the target UefiHttp or enables the CD's boot option. It may probe the
+// image, but writes nothing.
 func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change, check *BootCheck) (*model.Medium, error) {
 	current := m.Medium(redfish.MediaCd)
+	if d := change.EnableDevice; d != nil && *d == model.VirtualCD && current != nil {
+		enabled := *m.CurrentCD()
+		enabled.Once = false
+		return &enabled, nil
+	}
 	step, err := plan.NextHTTPBootStep(m, change)
 	if uri := change.HTTPBootURI; err == nil && uri != nil && *uri != "" && *uri != m.Override().HTTPURI {
 		err = r.settingsFor(m).checkBootURI(*uri)
@@ -25,7 +31,7 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 	case err != nil:
 		return nil, err
 	case step.Eject:
-		return current.AsEjected(r.Now()), nil
+		return m.EjectedMedium(redfish.MediaCd, r.Now()), nil
 	case step.Insert == "", current.Is(model.MediaImporting) && current.Image == step.Insert:
 		return current, nil
 	}

@@ -267,16 +267,29 @@ func (r *Reconciler) SetMedium(ctx context.Context, m *model.Machine, device red
 	return r.PatchVM(ctx, m, patch)
 }
 
-// mediumPatch detects KubeVirt's capabilities only if the patch depends on them. Detaching works even if they are unknown.
+// EjectPatch returns the patch of [plan.Eject].
+func (r *Reconciler) EjectPatch(ctx context.Context, m *model.Machine, device redfish.MediaID) plan.Patch {
+	caps, _ := r.capabilitiesFor(ctx, m, device, nil) // detaching works even if they are unknown
+	return plan.Eject(m, device, caps, r.Now())
+}
+
 func (r *Reconciler) mediumPatch(ctx context.Context, m *model.Machine, device redfish.MediaID, next *model.Medium) (plan.Patch, error) {
-	caps := m.CapabilitiesInUse()
-	if plan.ChangesDrive(m, device, next) {
-		detected, err := r.Capabilities(ctx, m)
-		if err == nil {
-			caps = detected
-		} else if next.Is(model.MediaReady) {
-			return plan.Patch{}, err
-		}
+	caps, err := r.capabilitiesFor(ctx, m, device, next)
+	if err != nil && next.Is(model.MediaReady) {
+		return plan.Patch{}, err
 	}
 	return plan.SetMedium(m, device, next, caps), nil
+}
+
+// capabilitiesFor detects KubeVirt's capabilities only if the change of the medium depends on them. Otherwise, and beside an
+// error, it returns those that leave the template unchanged.
+func (r *Reconciler) capabilitiesFor(ctx context.Context, m *model.Machine, device redfish.MediaID, next *model.Medium) (model.Capabilities, error) {
+	if !plan.ChangesDrive(m, device, next) {
+		return m.CapabilitiesInUse(), nil
+	}
+	caps, err := r.Capabilities(ctx, m)
+	if err != nil {
+		return m.CapabilitiesInUse(), err
+	}
+	return caps, nil
 }

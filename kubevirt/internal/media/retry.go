@@ -59,6 +59,8 @@ func (r *Reconciler) retryImport(ctx context.Context, m *model.Machine, device r
 		}
 		next := in.numbered(m)
 		next.HTTPBoot = old.HTTPBoot
+		next.Once = old.Once
+		next.Installing = old.Installing
 		return r.ClassifyError(m, plan.Call{}, r.SetMedium(ctx, m, device, &next))
 	})
 }

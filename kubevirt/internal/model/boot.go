@@ -64,14 +64,15 @@ func (m *Machine) OwnsTerminate() bool {
 
 // BootDevices returns the devices that the VM can boot from.
 func (m *Machine) BootDevices() BootDevices {
-	cd := m.Medium(redfish.MediaCd)
+	cd := m.CurrentCD()
 	withCD := m.Drive(redfish.MediaCd) != nil || cd.Is(MediaReady) && !cd.IsAdopted()
-	return ListBootDevices(&m.VM.Template, m.Override(), withCD).WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{})))
+	devices := ListBootDevices(&m.VM.Template, m.Override(), withCD)
+	return devices.WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{}))).WithSpentCD(cd.IsSpent())
 }
 
-// BootOrder returns the persistent boot order, which applies without an override.
+// BootOrder returns the persistent boot order, which applies without an override. It includes a disabled device.
 func (m *Machine) BootOrder() BootDevices {
-	return m.BootDevices().sequence(m.Override().WithoutOverride())
+	return m.BootDevices().persistentOrder(m.Override())
 }
 
 // BootTargets returns the allowable override targets. Cd is always allowed, and takes effect when a medium is inserted.
@@ -83,7 +84,7 @@ func (m *Machine) BootTargets() []redfish.BootSource {
 			list = append(list, target)
 		}
 	}
-	if len(devices.sequence(&noOverride)) > 0 {
+	if len(devices.persistentOrder(&noOverride)) > 0 {
 		list = append(list, redfish.BootNext)
 	}
 	if m.VM.Template.Architecture != architectureS390X { // also with BIOS: Ironic checks the list before it sets the mode

@@ -26,7 +26,7 @@ func (b *BootState) BootsHTTP() bool { return b.IsArmed() && b.ReportedTarget() 
 
 // BootsVirtualCD reports whether the override is armed and selects the virtual CD.
 func (b *BootState) BootsVirtualCD() bool {
-	return b.IsArmed() && b.Targets(redfish.BootDevice{ID: DiskNames[redfish.MediaCd], Source: redfish.BootCd})
+	return b.IsArmed() && b.Targets(VirtualCD)
 }
 
 // IsInserted reports whether the device is occupied. m may be nil.

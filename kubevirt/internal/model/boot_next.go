@@ -18,15 +18,28 @@ type NextBoot struct {
 
 // NextBoot counts an image that is still importing, because the start waits for it.
 func (m *Machine) NextBoot() NextBoot {
-	if cd := m.Medium(redfish.MediaCd); cd.IsInserted() && !cd.IsAdopted() {
-		return m.NextBootWithImage(m.Override())
+	var next NextBoot
+	if cd := m.CurrentCD(); cd.IsInserted() && !cd.IsAdopted() {
+		next = m.devicesWithImage().WithSpentCD(cd.IsSpent()).nextBoot(m.Override())
+	} else {
+		next = m.BootDevices().nextBoot(m.Override())
 	}
-	return m.BootDevices().nextBoot(m.Override())
+	// KubeVirt.BootImage starts the VM by itself. It arms nothing until then, so another start would not boot its image.
+	if m.BootAction().Is(ActionImporting) {
+		next.Devices = m.NextBootWithImage(OnceFromCD).Devices
+	}
+	return next
 }
 
-// NextBootWithImage is NextBoot under the boot state b, with an image in the virtual CD. It has at least that device.
-func (m *Machine) NextBootWithImage(b *BootState) NextBoot {
-	return ListBootDevices(&m.VM.Template, m.Override(), true).WithImageIn(DiskNames[redfish.MediaCd]).nextBoot(b)
+// NextBootWithImage is NextBoot under the boot state b, with a new image in the virtual CD. It has at least that device.
+func (m *Machine) NextBootWithImage(b *BootState) NextBoot { return m.devicesWithImage().nextBoot(b) }
+
+// BootsImageOnce reports whether the image of a KubeVirt.BootImage would leave the boot order. It stays if the VM can boot
+// nothing else, as without a disk: the image is then its only system.
+func (m *Machine) BootsImageOnce() bool { return len(m.NextBootWithImage(&noOverride).Devices) > 1 }
+
+func (m *Machine) devicesWithImage() BootDevices {
+	return ListBootDevices(&m.VM.Template, m.Override(), true).WithImageIn(VirtualCD.ID)
 }
 
 func (l BootDevices) nextBoot(b *BootState) NextBoot {

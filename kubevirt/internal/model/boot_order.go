@@ -18,6 +18,8 @@ type BootDevice struct {
 	Order, UserOrder, DesiredOrder int64
 	medium                         bootorder.Medium
 	VirtualCD                      bool
+	// spent is true for a virtual CD whose image has had its one boot.
+	spent bool
 	// besideImage is true for the other CD-ROM drives of a VM whose virtual CD holds an image.
 	besideImage bool
 	// Implicit is true for a disk that the user did not list.
@@ -74,6 +76,18 @@ func (l BootDevices) WithImageIn(drive string) BootDevices {
 	}
 	return l
 }
+
+// WithSpentCD notes whether the image of the virtual CD is spent. It returns l.
+func (l BootDevices) WithSpentCD(spent bool) BootDevices {
+	for _, d := range l {
+		d.spent = spent && d.VirtualCD
+	}
+	return l
+}
+
+// IsDisabled reports whether the firmware skips the device unless an override selects it. A client that has moved the
+// virtual CD in the persistent order has selected whatever it holds.
+func (d *BootDevice) IsDisabled(b *BootState) bool { return d.spent && b.CDPosition == nil }
 
 // resolveDuplicates renumbers the user's boot orders permanently if a saved one has since been given to another device.
 func (l BootDevices) resolveDuplicates() {
@@ -164,8 +178,8 @@ func (l BootDevices) ForTarget(target redfish.BootSource) BootDevices {
 	return append(candidates.Filter(func(d *BootDevice) bool { return d.VirtualCD }), own...)
 }
 
-// sequence returns the desired boot sequence.
-func (l BootDevices) sequence(b *BootState) BootDevices {
+// persistentOrder returns the user's sequence with the virtual CD, even if that is disabled.
+func (l BootDevices) persistentOrder(b *BootState) BootDevices {
 	seq := l.UserSequence()
 	rank := len(seq)
 	if b.CDPosition != nil {
@@ -176,6 +190,12 @@ func (l BootDevices) sequence(b *BootState) BootDevices {
 			seq = slices.Insert(slices.Clone(seq), rank, d)
 		}
 	}
+	return seq
+}
+
+// sequence returns the desired boot sequence.
+func (l BootDevices) sequence(b *BootState) BootDevices {
+	seq := slices.DeleteFunc(l.persistentOrder(b), func(d *BootDevice) bool { return d.IsDisabled(b) })
 	first := l.SelectedBy(b)
 	if len(first) == 0 {
 		return seq

@@ -2,6 +2,7 @@ package model
 
 import (
 	"maps"
+	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -126,12 +127,15 @@ func (m *Machine) IsBootRecordOutdated() bool {
 	return shown.String() != ""
 }
 
-// hasStrayCDOrder reports whether the virtual CD boots first although nothing asks for that. That needs no record: the
-// drive's order is never the user's.
+// hasStrayCDOrder reports whether the virtual CD boots first, or at all, although nothing asks for that. That needs no
+// record: the drive's order is never the user's.
 func (m *Machine) hasStrayCDOrder() bool {
 	if m.Drive(redfish.MediaCd) == nil {
 		return false
 	}
-	current, desired := m.VM.Template.BootSequence(), m.BootDevices().sequence(m.Override())
-	return len(current) > 0 && current[0].ID == DiskNames[redfish.MediaCd] && !desired[0].VirtualCD
+	current := slices.Index(m.VM.Template.BootSequence(), VirtualCD)
+	desired := slices.Index(m.BootDevices().sequence(m.Override()).Options(), VirtualCD)
+	isFirstUnasked := current == 0 && desired != 0
+	isTriedUnasked := current > 0 && desired < 0
+	return isFirstUnasked || isTriedUnasked
 }

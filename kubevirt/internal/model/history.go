@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // watchOrder orders a machine's sources. The VM watch, the VMI watch and responses to requests can each be ahead.
@@ -44,6 +45,8 @@ type history struct {
 	PoweredOffUID string
 	// cutOffUID is the last VMI that had no grace period, as after a forced stop.
 	cutOffUID string
+	// exitedUID is the last VMI with a virtual CD that its guest has ended, by a power-off or a reboot with Terminate.
+	exitedUID string
 	// UnreadableLog is the VMI whose serial console log this replica has last failed to read.
 	UnreadableLog string
 	// startAdvanced is when the start reached its current [startStep].
@@ -143,6 +146,9 @@ func (m *Machine) TrackHistory() {
 	}
 	m.trackStop()
 	m.trackPowerCut()
+	if m.VMI.Hardware.Drive(redfish.MediaCd) != nil && m.hasGuestExited() {
+		m.exitedUID = m.VMI.UID
+	}
 	if m.VMI.Conditions.IsTrue("Ready") {
 		m.ReadyUID = m.VMI.UID
 	}
@@ -162,6 +168,19 @@ func (m *Machine) trackStop() {
 	if m.VMI.Hardware.GracePeriod == 0 {
 		m.cutOffUID = m.VMI.UID
 	}
+}
+
+// hasGuestExited reports whether the guest has just ended its VMI by itself. A stop or an eviction can also end in the phase
+// Succeeded, but it deletes the VMI or the pod first. The evidence lasts only until the pod goes down too
+// (pkg/virt-controller/watch/vmi: syncReadyConditionFromPod).
+func (m *Machine) hasGuestExited() bool {
+	if m.VMI.Phase != PhaseSucceeded {
+		return false
+	}
+	wasStopped := m.Stopped || !m.VMI.Deleted.IsZero()
+	ready := m.VMI.Conditions.Find("Ready")
+	isPodUp := ready != nil && ready.Reason != podTerminating && ready.Reason != "PodNotExists"
+	return !wasStopped && isPodUp
 }
 
 // TrackRequests remembers the state change requests of a version of the VM. It ignores the VMI, which may be gone by

@@ -1,8 +1,10 @@
 package model
 
 import (
+	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
@@ -21,6 +23,16 @@ func (m *Machine) IsHeld() bool { return m.Hold().IsInForce(m.VM.RunStrategy) }
 
 // ShouldHold reports whether a client that sets the override b announces the end of the running installer.
 func (m *Machine) ShouldHold(b *BootState, now time.Time) bool {
-	return m.VM.RunStrategy == Always && m.VM.Annotations.Hold == "" && b.IsArmed() && b.TargetsDisk() &&
-		m.MayRunInstaller(now) && !m.IsStopping()
+	canHold := m.VM.RunStrategy == Always && m.VM.Annotations.Hold == "" && m.HasRunningGuest()
+	selectsDisk := b.IsArmed() && b.TargetsDisk()
+	if !canHold || !selectsDisk {
+		return false
+	}
+	// An installer need not have had a one-time boot: after a drain, the firmware falls through a blank disk to the ISO.
+	guest := m.Guest()
+	if guest != bootorder.GuestUnknown {
+		return guest == bootorder.GuestInstaller
+	}
+	hasDoubtExpired := now.Sub(cmp.Or(m.VMI.RunningSince, m.VMI.Created)) >= record.MaxInstallerRun
+	return !hasDoubtExpired && m.healthyMemberVMI() != m.VMI.UID
 }

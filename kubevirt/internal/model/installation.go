@@ -6,10 +6,11 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, whether
-// or not it is stored yet.
+// InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, or has
+// continued its installation, whether or not the record is stored yet.
 func (m *Machine) InstallerBoot() record.Installation {
 	installation := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
 	if installation.Version > record.InstallationVersion || !m.IsActive() && m.memberReport() == nil {
@@ -17,6 +18,8 @@ func (m *Machine) InstallerBoot() record.Installation {
 	}
 	if uid := m.unrecordedInstaller(installation); uid != "" {
 		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: uid, Again: installation.BelongsTo(m.VM.UID)}
+	} else if m.continuesInstallation() && !installation.Describes(m.VMI.UID) {
+		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: m.VMI.UID, Again: true, Continued: true}
 	}
 	if m.VMI != nil && installation.Describes(m.VMI.UID) && installation.Since.IsZero() { // it is new, or from an earlier release
 		installation.VM = m.VM.UID
@@ -60,14 +63,22 @@ func (m *Machine) installerEnd(uid string) record.InstallerEnd {
 	return record.InstallerStopped
 }
 
-// IsInstallerVMI reports whether the active VMI has consumed a one-time boot from a CD or the network.
+// IsInstallerVMI reports whether the active VMI is the one of [Machine.InstallerBoot].
 func (m *Machine) IsInstallerVMI() bool {
 	return m.HasVM() && m.IsActive() && m.InstallerBoot().Describes(m.VMI.UID)
 }
 
 // Guest returns what the active VMI has booted.
 func (m *Machine) Guest() bootorder.Guest {
-	return m.VMI.Hardware.firmwareSequence().Guest(m.VMI.UID, m.InstallerBoot())
+	sequence := m.VMI.Hardware.firmwareSequence()
+	if cd := m.Medium(redfish.MediaCd); cd != nil && cd.EjectedFrom == m.VMI.UID { // a live system survives that
+		for i := range sequence {
+			if sequence[i].Name == VirtualCD.ID {
+				sequence[i].Medium = bootorder.AnyContent
+			}
+		}
+	}
+	return sequence.Guest(m.VMI.UID, m.InstallerBoot())
 }
 
 // MayRunInstaller reports whether the active VMI may still be running the installer of its one-time boot.

@@ -160,6 +160,16 @@ func (m *Machine) IsImportingInto(device redfish.MediaID) bool {
 	return medium.Is(MediaImporting) || medium.Is(MediaReady) && medium.Hotpluggable && v != nil && v.Deleted.IsZero() && v.Phase != VolumeSucceeded
 }
 
+// EjectedMedium returns the device's medium, which must not be nil, as it is after an eject.
+func (m *Machine) EjectedMedium(device redfish.MediaID, now time.Time) *Medium {
+	medium := m.Medium(device)
+	ejected := medium.AsEjected(now)
+	if medium.Hotpluggable && m.IsActive() && m.VMI.Hardware.Drive(device).volume() != "" {
+		ejected.EjectedFrom = m.VMI.UID
+	}
+	return ejected
+}
+
 // WithMedium returns a copy with another medium in the device.
 func (m *Machine) WithMedium(device redfish.MediaID, medium *Medium) *Machine {
 	next, all := *m, MediaSet{}

@@ -1,6 +1,9 @@
 package model
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
 
 // A clone, or a VM from a backup or a manifest, can have a volume in a virtual media drive without an annotation of its
 // own. The guest may need that volume to boot, so it counts as an inserted medium until a client ejects it.
@@ -24,6 +27,10 @@ func (r *VM) copiedMedium(device redfish.MediaID, original *Medium) *Medium {
 		medium.Image, medium.UserName = original.Image, original.UserName
 		medium.Unverified, medium.Inherited = original.Unverified, original.Inherited
 		medium.HTTPBoot = original.HTTPBoot
+		medium.Once = original.Once
+		medium.Installing = original.Installing
+	} else if d := r.Template.Disk(markers.CdDisk); d != nil && device == redfish.MediaCd {
+		medium.Once = d.BootOrder == 0 // only the spec tells that the image was spent
 	}
 	return medium
 }

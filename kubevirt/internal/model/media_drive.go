@@ -18,6 +18,9 @@ var DiskNames = map[redfish.MediaID]string{
 	redfish.MediaUSB: record.USBDisk,
 }
 
+// VirtualCD is the boot option of the virtual CD.
+var VirtualCD = redfish.BootDevice{ID: markers.CdDisk, Source: redfish.BootCd}
+
 // DesiredDrive is a virtual media drive that a template should have.
 type DesiredDrive struct {
 	Device redfish.MediaID
@@ -27,6 +30,8 @@ type DesiredDrive struct {
 	Hotpluggable bool
 	// Legacy keeps the CD of the legacy implementation unchanged.
 	Legacy bool
+	// Installing and Spent are those of the CD's medium.
+	Installing, Spent bool
 }
 
 // isMediaDrive reports whether the named disk is a virtual media drive.
@@ -71,13 +76,20 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 	var list []DesiredDrive
 	for _, device := range MediaDevices {
 		medium, volume := m.Medium(device), m.DesiredVolume(device)
+		drive := DesiredDrive{Device: device, Volume: volume}
+		if device == redfish.MediaCd && medium != nil {
+			current := m.CurrentCD()
+			drive.Installing = current.Installing
+			drive.Spent = current.IsSpent()
+		}
 		switch {
 		case medium.IsAdopted():
 			list = append(list, DesiredDrive{Device: device, Legacy: true})
 		case volume != "":
-			list = append(list, DesiredDrive{Device: device, Volume: volume, Hotpluggable: medium.Hotpluggable && caps.EmptyTray})
+			drive.Hotpluggable = medium.Hotpluggable && caps.EmptyTray
+			list = append(list, drive)
 		case device == redfish.MediaCd && m.ExpectsDrive(device) && m.Drive(device) != nil && caps.EmptyTray:
-			list = append(list, DesiredDrive{Device: device})
+			list = append(list, drive)
 		}
 	}
 	return list

@@ -36,6 +36,10 @@ type Medium struct {
 	Inherited bool `json:"inherited,omitempty"`
 	// HTTPBoot is true if the service inserted the image for the boot target UefiHttp. It then also ejects it.
 	HTTPBoot bool `json:"httpBoot,omitempty"`
+	// Once is true for the image of KubeVirt.BootImage, which leaves the boot order when its installation has ended.
+	Once bool `json:"once,omitempty"`
+	// Installing is true until then; see [Machine.CurrentCD]. The controller reads it with [record.IsInstalling].
+	Installing bool `json:"installing,omitempty"`
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
 	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.
@@ -56,6 +60,8 @@ type Medium struct {
 	// AvoidNode had an earlier import of the image, and the VM could not run there.
 	AvoidNode string    `json:"avoidNode,omitempty"`
 	Ejected   time.Time `json:"ejected,omitzero"`
+	// EjectedFrom is the UID of the VMI that lost the disc while it ran, if any.
+	EjectedFrom string `json:"ejectedFrom,omitempty"`
 	// Message says why an import failed.
 	Message string `json:"message,omitempty"`
 	// LegacyPVC is a PVC of the legacy implementation. It holds the image if [Medium.IsAdopted], and is deleted otherwise.
@@ -197,6 +203,7 @@ func (m *Medium) AsEjected(now time.Time) *Medium {
 		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message,
 	}
 	next.LegacyPVC, next.Deferred = m.LegacyPVC, m.Deferred
+	next.Once = m.IsSpent() // a new bootOrder for the empty drive would make KubeVirt ask for a restart
 	if m.State == MediaImporting {
 		next.Cancelled, next.Ended = true, now.UTC()
 	}

@@ -57,9 +57,11 @@ func unbootedImage(reason string) Log {
 // applyBootAction attaches the medium, arms the override, halts the VM and stores its start, all in the first call.
 // There is thus no moment at which a guest that is meant to keep running would boot the image after a crash.
 func applyBootAction(m *model.Machine, action model.BootAction, medium model.Medium, in Input) []Call {
-	old := m.Medium(redfish.MediaCd)
+	old := m.CurrentCD()
 	medium.Verify = old.VerifySetting()
 	medium.LegacyPVC = old.LegacyPVCName()
+	medium.Once = m.BootsImageOnce()
+	medium.Installing = medium.Once
 	patch := setCDAndOverride(m, &medium, model.OnceFromCD, in.Caps)
 
 	action.State = model.ActionStarting
@@ -166,7 +168,7 @@ func setCDAndOverride(m *model.Machine, cd *model.Medium, override *model.BootSt
 // completeBootAction ends an applied action whose override the machine has consumed.
 func (p *Patch) completeBootAction(m *model.Machine) {
 	action := m.BootAction()
-	if !action.IsApplied() || !m.IsOverrideConsumed() || !m.Boot.BootsVirtualCD() { // a client may have set another one
+	if !action.IsApplied() || !m.IsCDOverrideConsumed() { // a client may have set another one
 		return
 	}
 	ended := action.Applied

@@ -71,7 +71,9 @@ func withFirmware(m *model.Machine, old *model.BootState, firmware firmwarePlan,
 // AffectsBoot reports whether the change sets the override, its URI, the firmware or the boot order.
 func AffectsBoot(change redfish.Change) bool {
 	setsOverride := change.Enabled != nil || change.Target != nil || change.Next != nil || change.HTTPBootURI != nil
-	return setsOverride || change.UEFI != nil || change.SecureBoot != nil || change.Order != nil
+	setsFirmware := change.UEFI != nil || change.SecureBoot != nil
+	setsOrder := change.Order != nil || change.EnableDevice != nil
+	return setsOverride || setsFirmware || setsOrder
 }
 
 func Conflict(reason string) error {

@@ -3,12 +3,14 @@ package plan
 import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // installationPatch leaves the record to [Template] while the override is still to be ended.
 func installationPatch(m *model.Machine) (patch Patch) {
 	if !m.IsOverrideConsumed() {
 		patch.storeInstallation(m)
+		patch.storeCD(m) // the record, or this replica's memory, may be the only evidence of the end
 	}
 	return patch
 }
@@ -23,5 +25,12 @@ func (p *Patch) storeInstallation(m *model.Machine) {
 		p.SetAnnotation(m, record.InstallationAnnotation, "")
 	case value != stored.String():
 		p.SetAnnotation(m, record.InstallationAnnotation, value)
+	}
+}
+
+// storeCD records in the medium that its installation has begun or ended.
+func (p *Patch) storeCD(m *model.Machine) {
+	if m.IsCDOutdated() {
+		p.SetAnnotation(m, markers.MediaCd, m.CurrentCD().String())
 	}
 }

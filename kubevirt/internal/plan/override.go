@@ -6,8 +6,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// overrideStep restores the template after a consumed override or in a restored spec, and updates an override that no
-// longer suits the VM.
+// overrideStep restores the template after a consumed override, after an installation or in a restored spec. It also updates
+// an override that no longer suits the VM.
 func overrideStep(m *model.Machine, in Input) Step {
 	switch {
 	case !m.VM.Deleted.IsZero():
@@ -19,7 +19,8 @@ func overrideStep(m *model.Machine, in Input) Step {
 	case m.IsRestoring():
 		return Step{}
 	}
-	isOutdated := m.IsOverrideConsumed() || m.DiskFirstChanged() || m.IsBootRecordOutdated()
+	hasProgressed := m.IsOverrideConsumed() || m.IsCDOutdated()
+	isOutdated := hasProgressed || m.DiskFirstChanged() || m.IsBootRecordOutdated()
 	if !isOutdated && !m.MustRemoveTerminate(in.Caps) {
 		return Step{}
 	}

@@ -30,6 +30,9 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	next := known
 	next.Disk = boot.Source == redfish.BootHdd
 	repeats := boot.IsInstaller() && boot.AfterAttempt
+	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
+	hasRebooted := repeats && (boot.AfterInstaller || boot.AfterRepeat)
+	next.Rebooted = known.Rebooted || hasRebooted
 	hasTriedInstaller := boot.IsInstaller() || boot.AfterAttempt
 	switch {
 	case repeats:
@@ -41,9 +44,8 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 		return Patch{}, false
 	}
 	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
-	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
-	hasRunInstaller := boot.AfterInstaller || boot.AfterRepeat
-	return patch, repeats && hasRunInstaller && m.MustRestartAtReboot()
+	isUnwanted := m.MustRestartAtReboot() || boot.Source == redfish.BootCd && m.RepeatsOneTimeImage()
+	return patch, hasRebooted && isUnwanted
 }
 
 // RecordImage returns the patch that stores what the firmware has done with the image in the virtual CD. It is empty if that

@@ -40,6 +40,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 		return d.Legacy || d.Volume == "" && (d.Device != redfish.MediaCd || !caps.EmptyTray)
 	})
 	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil).WithImageIn(m.ImageDrive(drives))
+	p.devices.WithSpentCD(slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Spent }))
 	if medium := m.Medium(redfish.MediaCd); p.h.HasLegacyCD(medium) && !slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Legacy }) {
 		p.obsoleteCD = p.h.LegacyCD
 		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.LegacyDisk })
@@ -58,6 +59,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	if m.IsOverrideConsumed() { // the boot annotation no longer shows that
 		patch.storeInstallation(m)
 	}
+	patch.storeCD(m)
 	patch.completeBootAction(m)
 	return patch
 }

@@ -1,6 +1,10 @@
 package plan
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+)
 
 // planRebootPolicy sets or restores rebootPolicy. With Terminate, a guest reboot creates a VMI from the template of
 // that moment.
@@ -28,12 +32,13 @@ func (p *templatePlanner) planRebootPolicy() {
 
 const useSerialPath = bootloaderPath + "/bios/useSerial"
 
-// planSerialOutput makes BIOS announce its boots on the serial console while an override depends on that.
+// planSerialOutput makes BIOS announce its boots on the serial console while an override or an installation depends on that.
 func (p *templatePlanner) planSerialOutput() {
 	if !p.h.BIOSSerial { // the bootloader may have been replaced
 		p.boot.Serial = ""
 	}
-	needed := p.boot.NeedsBootLog() && p.m.CanLogBoots(p.caps)
+	isInstalling := slices.ContainsFunc(p.drives, func(d model.DesiredDrive) bool { return d.Installing })
+	needed := (p.boot.NeedsBootLog() || isInstalling) && p.m.CanLogBoots(p.caps)
 	// An expansion may stem from a VMI that had useSerial, so only the template tells whether the next one gets it.
 	silent := !p.m.FirmwareSource().EFI && !p.h.BIOSSerial
 	switch {

@@ -39,7 +39,7 @@ func (p *templatePlanner) avoidNICOrders() {
 		return
 	}
 	cd := p.devices[i]
-	if slices.ContainsFunc(p.devices, func(d *model.BootDevice) bool { return d.DesiredOrder > cd.DesiredOrder }) {
+	if cd.DesiredOrder == 0 || slices.ContainsFunc(p.devices, func(d *model.BootDevice) bool { return d.DesiredOrder > cd.DesiredOrder }) {
 		return
 	}
 	for slices.ContainsFunc(p.m.VMI.Hardware.NICs, func(n model.NIC) bool { return n.BootOrder == cd.DesiredOrder }) {

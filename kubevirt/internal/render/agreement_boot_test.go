@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -149,5 +150,32 @@ func TestAllAgreeWhetherAGuestHasBootedItsDisk(t *testing.T) {
 				})
 			}
 		}
+	}
+}
+
+// A new member has the image behind its blank disk, and its guest has an agent. There is no log.
+func TestMemberIsInstalledOnlyOnceItsInstallerHasFinished(t *testing.T) {
+	for name, tc := range map[string]struct {
+		template, medium     string
+		restarted, installed bool
+	}{
+		"restarted from outside":         {"root:1 image:2", `"state":"ready","once":true,"installing":true`, true, false},
+		"rebooted by itself":             {"root:1 image", `"state":"ready","once":true`, true, true},
+		"the image has left the order":   {"root:1 image", `"state":"ready","once":true`, false, false},
+		"the user has ejected the image": {"root:1 ejected:2", `"state":"empty"`, false, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := fixture.ControlPlane("cp1")
+			o.Plane.Status.Members = nil
+			vm := &o.Machines[0]
+			setDevices(&o.Instances[0].Spec, "root:1 image:2")
+			setDevices(&vm.Spec.Template.Spec, tc.template)
+			vm.Annotations[markers.MediaCd] = `{"v":1,"id":"task",` + tc.medium + `}`
+			if tc.restarted {
+				earlier := record.Installation{Version: 1, VM: string(vm.UID), VMI: "earlier", Since: fixture.Started.Add(-time.Minute), End: record.InstallerRestarted}
+				vm.Annotations[record.InstallationAnnotation] = earlier.String()
+			}
+			require.Equal(t, tc.installed, asControllerSees(o).Installed)
+		})
 	}
 }

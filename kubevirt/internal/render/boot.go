@@ -167,8 +167,10 @@ func rebootsFromStaleDevice(m *model.Machine) bool {
 // once.
 func Boot(m *model.Machine) redfish.Boot {
 	b := m.Override()
+	order := m.BootOrder()
 	return redfish.Boot{
 		Enabled: b.Enabled, Target: b.ReportedTarget(), Next: redfish.BootDevice(b.Next), HTTPURI: b.HTTPURI,
-		Targets: m.BootTargets(), Devices: m.BootOrder().Options(),
+		Targets: m.BootTargets(), Devices: order.Options(),
+		Disabled: order.Filter(func(d *model.BootDevice) bool { return d.IsDisabled(b) }).Options(),
 	}
 }

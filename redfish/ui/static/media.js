@@ -61,7 +61,8 @@ async function insert(device, machine, signal) {
 /** @param {string} device @param {string} name @returns {import('./action.js').Action} */
 export function ejectAction(device, name) {
   const effect =
-    'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.';
+    'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.' +
+    (device === 'Cd' ? ' A pending boot from an ISO is cancelled too.' : '');
   return {
     name: 'Eject',
     kind: device === 'Cd' ? 'Eject' : undefined,
