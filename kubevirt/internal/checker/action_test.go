@@ -19,6 +19,10 @@ type action struct {
 	setsBoot bool
 	// setsCD is true for a change of the image in the CD.
 	setsCD bool
+	// ejects and selectsDisk tell these two requests from the others.
+	ejects, selectsDisk bool
+	// endsDeployment is true for what Ironic and its agent do between the selection of the disk and the power-on.
+	endsDeployment bool
 }
 
 func (a *action) String() string { return a.name }
@@ -38,7 +42,10 @@ func reset(resetType redfish.ResetType, power wish) *action {
 }
 
 func override(enabled redfish.BootOverrideEnabled, target redfish.BootSource) *action {
-	return &action{name: "boot " + string(enabled) + " " + string(target), plan: planConfigure(modeltest.BootOverride(enabled, target)), setsBoot: true}
+	return &action{
+		name: "boot " + string(enabled) + " " + string(target), plan: planConfigure(modeltest.BootOverride(enabled, target)),
+		setsBoot: true, selectsDisk: target == redfish.BootHdd,
+	}
 }
 
 func bootImage(resetType redfish.ResetType, power wish) *action {
@@ -65,10 +72,21 @@ func guest(name string, change func(*world)) *action {
 }
 
 var (
-	forceOff     = reset(redfish.ResetForceOff, wishOff)
-	forceRestart = reset(redfish.ResetForceRestart, wishRestart)
-	insert       = &action{name: "InsertMedia", plan: planInsert, setsCD: true}
-	oncePxe      = override(redfish.BootOnce, redfish.BootPxe)
+	forceOff         = reset(redfish.ResetForceOff, wishOff)
+	forceRestart     = reset(redfish.ResetForceRestart, wishRestart)
+	insert           = &action{name: "InsertMedia", plan: planInsert, setsCD: true}
+	onceCD           = override(redfish.BootOnce, redfish.BootCd)
+	restartWithImage = bootImage(redfish.ResetForceRestart, wishRestart)
+	// finishImport is only for setups. In a search, imports end by themselves.
+	finishImport = &action{name: "the import succeeds", change: func(w *world) bool {
+		w.imports[w.runningImports()[0]] = importSucceeded
+		return true
+	}}
+	eraseDisk = &action{name: "the disk is erased", change: func(w *world) bool {
+		w.isDiskBlank = true
+		return true
+	}}
+	oncePxe = override(redfish.BootOnce, redfish.BootPxe)
 )
 
 var allActions = []*action{
@@ -77,12 +95,12 @@ var allActions = []*action{
 	reset(redfish.ResetGracefulShutdown, wishOff),
 	forceRestart,
 	reset(redfish.ResetGracefulRestart, wishRestart),
-	override(redfish.BootOnce, redfish.BootCd),
+	onceCD,
 	override(redfish.BootContinuous, redfish.BootHdd),
 	insert,
-	{name: "EjectMedia", plan: planEject, setsCD: true},
+	{name: "EjectMedia", plan: planEject, setsCD: true, ejects: true, endsDeployment: true},
 	bootImage(redfish.ResetOn, wishOn),
-	bootImage(redfish.ResetForceRestart, wishRestart),
+	restartWithImage,
 	{name: "DELETE the task of BootImage", plan: planCancel},
 
 	{name: "virtctl start", power: wishOn, change: func(w *world) bool { return w.start() == nil }},
@@ -92,7 +110,8 @@ var allActions = []*action{
 	setStrategy(model.Always, wishOn),
 	setStrategy(model.Manual, noWish),
 
-	guest("the guest powers off", func(w *world) { w.endGuest(model.PhaseSucceeded) }),
+	guestPowerOff(),
+	guest("the pod is evicted", func(w *world) { w.endGuest(model.PhaseSucceeded) }),
 	guest("the guest crashes", func(w *world) { w.endGuest(model.PhaseFailed) }),
 	guest("the guest reboots", (*world).rebootGuest),
 	guest("the VMI migrates", func(w *world) {
@@ -100,11 +119,25 @@ var allActions = []*action{
 	}),
 }
 
+func guestPowerOff() *action {
+	a := guest("the guest powers off", (*world).exitGuest)
+	a.endsDeployment = true
+	return a
+}
+
+// exitGuest ends the VMI from inside. That differs from an eviction only for a guest that has an image.
+func (w *world) exitGuest() {
+	w.endInstallation(w.request == nil)
+	w.vmi.hasLivePod = w.vmi.hasImage()
+	w.endGuest(model.PhaseSucceeded)
+}
+
 func (w *world) rebootGuest() {
 	if w.vmi.template.hardware.RebootPolicy == model.RebootPolicyTerminate {
-		w.endGuest(model.PhaseSucceeded)
+		w.exitGuest()
 		return
 	}
+	w.endInstallation(w.setup.hasLog() && w.request == nil)
 	w.bootGuest()
 	w.observeReboot()
 }
@@ -113,6 +146,7 @@ func (w *world) rebootGuest() {
 func (w *world) act(a *action, replica int, f fault) *world {
 	next := *w
 	next.acted = 31*w.acted + hash(a.name)
+	next.observeInterference(a)
 	if a.plan != nil {
 		if w.request != nil {
 			return nil

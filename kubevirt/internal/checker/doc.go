@@ -10,7 +10,7 @@
 //	replica_test.go   the replicas: their caches, their work in progress and their faults
 //	server_test.go    how they call the planners
 //	kubevirt_test.go  the API server, virt-api, virt-controller and the node; contract_test.go checks them
-//	observer_test.go  the invariants; observer_boot_test.go has those about images and installers
+//	observer_test.go  the invariants; observer_boot_test.go and observer_image_test.go have those about installers
 //	reset_test.go     searches that begin with each reset type in each state
 //	mutation_test.go  deliberate faults that the search must find
 //	key_test.go       when two states count as the same

@@ -157,7 +157,7 @@ func (k *keyWriter) fields(v reflect.Value) {
 		k.counter(versionCounter, int64(v.Uint()))
 	case reflect.Uint8:
 		k.number(v.Uint())
-	case reflect.Int:
+	case reflect.Int, reflect.Int64:
 		k.number(uint64(v.Int()))
 	case reflect.Pointer:
 		k.flags(v.IsNil())
@@ -193,7 +193,7 @@ func (k *keyWriter) vmi(vmi *vmiState) {
 	k.counter(generationCounter, vmi.generation)
 	k.text(vmi.phase)
 	k.number(uint64(vmi.grace))
-	k.flags(vmi.deleted, vmi.killed, vmi.paused, vmi.runningSince.IsZero())
+	k.flags(vmi.deleted, vmi.killed, vmi.hasLivePod, vmi.paused, vmi.runningSince.IsZero())
 	if len(vmi.log) > 0 { // only an installer's age matters
 		k.time(vmi.runningSince)
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -41,7 +42,9 @@ type vmiState struct {
 	deleted    bool
 	paused     bool
 	// killed is true once the launcher pod is deleted.
-	killed       bool
+	killed bool
+	// hasLivePod is true from the guest's own exit until its pod goes down.
+	hasLivePod   bool
 	created      time.Time
 	runningSince time.Time
 	// booted is the device that the guest runs from, or "".
@@ -57,6 +60,13 @@ func (v vmiState) isFinal() bool {
 func (v vmiState) isActive() bool  { return v.exists() && !v.isFinal() }
 func (v vmiState) isRunning() bool { return v.phase == model.PhaseRunning }
 func (v vmiState) uid() string     { return vmiPrefix + strconv.Itoa(v.number) }
+
+func (v vmiState) hasImage() bool { return v.template.hardware.Drive(redfish.MediaCd) != nil }
+
+// hasFallenThrough reports whether the firmware has passed over its first device.
+func (v vmiState) hasFallenThrough() bool {
+	return v.booted != v.template.hardware.BootSequence()[0].Source
+}
 
 // powerState is for a VM at rest.
 func (v vmiState) powerState() redfish.PowerState {
@@ -76,6 +86,8 @@ const vmiPrefix = "vmi-"
 type cluster struct {
 	vm  vmState
 	vmi vmiState
+	// isDiskBlank is true if the disk does not boot, not even after an installer.
+	isDiskBlank bool
 	// imports holds the phase of each insertion's volume, by its sequence number.
 	imports [maxInsertions]importPhase
 	// version is the last resourceVersion, and vmiCount the number of the last VMI.
@@ -364,6 +376,10 @@ func (c *cluster) updateStatus() (changed bool) {
 func (c *cluster) advanceVMI() string {
 	vmi := c.vmi
 	switch {
+	case vmi.hasLivePod:
+		c.vmi.hasLivePod = false
+		c.touchVMI()
+		return "the pod goes down"
 	case vmi.isFinal() && vmi.deleted && c.vm.reportedVMI == vmi.number: // virt-controller has a finalizer on it
 		// The watches get this with the update of the status that follows.
 		c.vm.hasStartFailure = c.strategy() == model.RerunOnFailure && vmi.runningSince.IsZero()
@@ -398,10 +414,17 @@ func (c *cluster) endGuest(phase string) {
 	c.touchVMI()
 }
 
-// bootGuest boots the first device of the VMI, whose boot order never changes.
+// bootGuest boots the first device of the VMI, whose boot order never changes. A guest that is stuck at a blank disk counts
+// as running from it.
 func (c *cluster) bootGuest() {
-	c.vmi.booted = c.vmi.template.hardware.BootSequence()[0].Source
-	if c.vmi.booted != redfish.BootHdd { // nobody follows the log of any other guest
+	sequence := c.vmi.template.hardware.BootSequence()
+	triesImage := slices.Contains(sequence, model.VirtualCD)
+	c.vmi.booted = sequence[0].Source
+	if c.vmi.booted == redfish.BootHdd && c.isDiskBlank && triesImage {
+		c.vmi.booted = redfish.BootCd
+	}
+	mayInstall := triesImage && record.IsInstalling(c.vm.annotations.MediaCd)
+	if c.vmi.booted != redfish.BootHdd || mayInstall { // nobody follows the log of any other guest
 		c.vmi.log = append(slices.Clip(c.vmi.log), c.eventTime())
 	}
 }
@@ -428,6 +451,12 @@ func (v vmState) object() *model.VM {
 	return &vm
 }
 
+// The conditions of a VMI that has succeeded.
+var (
+	podUp   = model.PackConditions(model.Condition{Kind: "Ready", Status: "False", Reason: "GuestNotRunning"})
+	podDown = model.PackConditions(model.Condition{Kind: "Ready", Status: "False", Reason: "PodTerminating"})
+)
+
 // object returns the VMI as the server decodes it, or nil.
 func (v vmiState) object() *model.VMI {
 	if !v.exists() {
@@ -440,6 +469,12 @@ func (v vmiState) object() *model.VMI {
 	vmi.Hardware.GracePeriod = v.grace
 	if v.paused {
 		vmi.Conditions = model.PackConditions(model.Condition{Kind: "Paused", Status: "True"})
+	}
+	if v.phase == model.PhaseSucceeded {
+		vmi.Conditions = podDown
+	}
+	if v.hasLivePod {
+		vmi.Conditions = podUp
 	}
 	if v.deleted {
 		vmi.Deleted = start

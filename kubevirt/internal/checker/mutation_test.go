@@ -10,7 +10,9 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // mutation puts a deliberate fault into a planner.
@@ -39,6 +41,13 @@ func overlooking(name string, hide func(*model.Annotations)) mutation {
 			}
 			return original(w, j, m)
 		}
+	}
+}
+
+// misreading returns a mutation in which every job sees what change makes of a copy of the machine.
+func misreading(change func(*model.Machine) *model.Machine) mutation {
+	return func(original planner) planner {
+		return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) { return original(w, j, change(new(*m))) }
 	}
 }
 
@@ -127,6 +136,46 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 				}
 			},
 			scope{bound{racing: 1}, "Always VM: running an installer; without reb", "reboots"}, installerRunsOnce,
+		},
+		"the image of a BootImage is like any other": {
+			misreading(func(m *model.Machine) *model.Machine {
+				cd := m.Medium(redfish.MediaCd)
+				if cd == nil {
+					return m
+				}
+				ordinary := *cd
+				ordinary.Once = false
+				return m.WithMedium(redfish.MediaCd, &ordinary)
+			}),
+			imageScope, imageLeaves,
+		},
+		"an eviction counts as the installer's reboot": {
+			misreading(func(m *model.Machine) *model.Machine {
+				if m.VMI == nil || !m.VMI.IsFinal() {
+					return m
+				}
+				m.VMI = new(*m.VMI)
+				m.VMI.Conditions = podUp
+				m.TrackHistory()
+				return m
+			}),
+			scope{bound{calm: 1}, "Manual VM: booted an image", "evicted"}, imageStays,
+		},
+		"an eject ignores a pending BootImage": {
+			overlooking("EjectMedia", func(a *model.Annotations) { a.BootAction = "" }),
+			scope{bound{calm: 2}, "Always VM: running; with reb", "BootImage|Eject"}, ejectCancels,
+		},
+		"only the guest of a one-time boot is held": {
+			func(original planner) planner {
+				return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+					if j.action == nil || !j.action.selectsDisk || m.MayRunInstaller(w.now) {
+						return original(w, j, m)
+					}
+					patch, err := plan.Configure(m, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd), w.setup.caps)
+					return patchPlan(patch), err == nil
+				}
+			},
+			spareScope, firstBootIsWhole,
 		},
 		"Terminate is never set": {
 			inCalls(func(calls []plan.Call) []plan.Call {

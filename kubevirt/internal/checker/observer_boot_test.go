@@ -91,6 +91,9 @@ func (w *world) observeImage() {
 
 // observeInstallation is called when the server has left a new installer running.
 func (w *world) observeInstallation() {
+	if w.vmi.hasFallenThrough() { // that is no one-time boot
+		return
+	}
 	if w.installs == 0 && !w.wasExcused && !w.isRepeatExcused() {
 		w.broken = installerRunsOnce
 		w.tell("the installer overwrites the disk")
@@ -101,9 +104,7 @@ func (w *world) observeInstallation() {
 // isRepeatExcused reports whether the server can do no more than warn of a repeated installer, and does. It asks what the
 // platform offers, not what the server has made use of.
 func (w *world) isRepeatExcused() bool {
-	caps := w.setup.caps
-	hasLog := caps.ConsoleLog && caps.ReadLogs
-	return !caps.RebootPolicy && !hasLog && w.warns()
+	return !w.setup.caps.RebootPolicy && !w.setup.hasLog() && w.warns()
 }
 
 // warns reports whether the System has a warning on every replica.

@@ -21,6 +21,10 @@ const (
 	installerEndsOn   = "a VM starts again after its installer's reboot"
 	installerRunsOnce = "a one-time boot runs an installer once; where nothing can ensure that, the System warns"
 	imageBoots        = "a requested image boots, or its task fails"
+	imageStays        = "the image of a BootImage stays in the boot order during its installation"
+	imageLeaves       = "after its installation, the image of a BootImage is tried only if it is selected"
+	ejectCancels      = "an eject cancels a pending BootImage, and the guest keeps running"
+	firstBootIsWhole  = "a client that has selected the disk sees its installer's power-off, and so cuts no first boot short"
 	powerStateIsTrue  = "at rest, PowerState says what the guest does"
 	recordsEnd        = "every record ends"
 	strategyReturns   = "the user's run strategy returns"
@@ -65,6 +69,8 @@ type observer struct {
 	wasExcused bool
 	// isStopTraceless is true after an administrator's stop of which nothing remains once the VMI is gone.
 	isStopTraceless bool
+
+	imageObserver
 }
 
 // maxStarts keeps the number of states down. It is the most racing actions of any bound, since each may be a restart
@@ -116,6 +122,9 @@ func (w *world) observeRequest(j *job) {
 
 // observeResponse is called when a request has ended. task is "" if the response has none.
 func (w *world) observeResponse(j *job, succeeded bool, task string) {
+	if succeeded {
+		w.observeImageResponse(j)
+	}
 	switch power := j.action.power; {
 	case power == noWish:
 	case j.isOverlapped: // either order is right
@@ -229,6 +238,7 @@ func (w *world) observeGuestEnd(before *cluster) {
 
 // observeBlindness is called when a replica misses events. A stop that leaves no trace can then go unnoticed.
 func (w *world) observeBlindness() {
+	w.loseEvidence()
 	if w.isStopTraceless {
 		w.allowStart()
 	}
@@ -247,6 +257,7 @@ func (w *world) observeChange(before *cluster) {
 	}
 	if w.vmi.isRunning() && !before.vmi.isRunning() {
 		w.observeBoot()
+		w.observeImageBoot()
 		if isDoomed := w.cluster.strategy() == model.Halted; isDoomed && !w.mustBeOff { // it was halted before it ran
 			w.allowAnotherStart()
 		}
@@ -261,6 +272,7 @@ func (w *world) observeChange(before *cluster) {
 		w.observeBootAction(before)
 		w.observeTask()
 	}
+	w.checkImages()
 }
 
 func isOnce(b *model.BootState) bool { return b.IsArmed() && b.BootsInstallerOnce() }
@@ -269,6 +281,8 @@ func (w *world) observeNewVMI() {
 	switch {
 	case w.mustBeOff:
 		w.broken = stopHolds
+	case w.awaitsOff:
+		w.broken = firstBootIsWhole
 	case w.starts == 0:
 		w.broken = oneGuestPerStart
 	default:
@@ -328,6 +342,10 @@ func (w *world) observeIdle() *world {
 	m := w.replicas[1].Machine
 	if w.isInstallerNew && w.vmi.isRunning() && !w.vmi.deleted {
 		next.observeInstallation()
+	}
+	if w.installation == installationEnding {
+		next.installation = installationOver
+		next.checkImages()
 	}
 	next.isInstallerNew = false
 	next.wasExcused = false

@@ -21,3 +21,7 @@ func TestBootImageFailsIfAnotherOverrideWins(t *testing.T) {
 	s.initial[0].actions = append(s.initial[0].actions, oncePxe, override(redfish.BootOnce, redfish.BootHdd))
 	s.check(t)
 }
+
+func TestImageLeavesAlthoughOneReplicaMissesTheReboot(t *testing.T) {
+	newSearch(t, scope{bound{racing: 1, faults: 1}, "Manual VM: booted an image", "reboots"}, nil).check(t)
+}

@@ -130,7 +130,9 @@ func (c *cache) knowsTheSame(other *cache) bool {
 	return !slices.ContainsFunc(memoryFields, func(i int) bool { return !a.Field(i).Equal(b.Field(i)) })
 }
 
-var announcements = map[redfish.BootSource]string{redfish.BootCd: "Booting from DVD/CD...", redfish.BootPxe: "Booting from ROM..."}
+var announcements = map[redfish.BootSource]string{
+	redfish.BootCd: "Booting from DVD/CD...", redfish.BootPxe: "Booting from ROM...", redfish.BootHdd: "Booting from Hard Disk...",
+}
 
 // followLog reads the lines that are new to the replica.
 func (w *world) followLog(r *replica) {

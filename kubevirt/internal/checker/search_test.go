@@ -204,15 +204,21 @@ const powerActions = "^(On|Force|Graceful|BootImage|virtctl stop)"
 // docs/develop/testing.md has the numbers of states.
 var (
 	// It takes two actions to get a held VM that is off, and a third to ask something of it.
-	holdScope  = scope{bound{calm: 3}, "Always VM: running an installer; with reb", "^(On|Force|Graceful|virtctl stop)|Hdd|powers off"}
+	holdScope = scope{bound{calm: 3}, "Always VM: running an installer; with reb", "^(On|Force|Graceful|virtctl stop)|Hdd|powers off"}
+	// An agent is restarted, its client selects the disk, and it powers off.
+	spareScope = scope{bound{calm: 3}, "waiting in an agent", "evicted|crashes|ForceRestart|Hdd|Eject|powers off"}
+	imageScope = scope{bound{calm: 3}, "booted an image", "evicted|guest|^(On|Force)|Once Cd"}
 	fastScopes = []scope{
 		{bound: bound{calm: 2}, setups: "(Always|Manual).*with reb"},
 		holdScope,
+		spareScope,
+		imageScope,
 		{bound: bound{racing: 1}},
 		{bound: bound{racing: 1, faults: 1}, setups: "Always VM: running; with reb|Manual VM: (off, importing|running an installer); with reb"},
 	}
 	soakScopes = []scope{
 		{bound: bound{calm: 2}},
+		{bound: bound{calm: 3}, setups: "booted an image|waiting in an agent"},
 		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
 		{bound: bound{racing: 2}, setups: "with(out)? reb|legacy"},
 		{bound: bound{racing: 1, faults: 1}},

@@ -98,11 +98,7 @@ func planInsert(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 }
 
 func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
-	cd := m.Medium(redfish.MediaCd)
-	if cd.Is(model.MediaEmpty) {
-		return plan.Plan{}, true
-	}
-	return patchPlan(plan.SetMedium(m, redfish.MediaCd, cd.AsEjected(w.now), w.setup.caps)), true
+	return patchPlan(plan.Eject(m, redfish.MediaCd, w.setup.caps, w.now)), true
 }
 
 func planBootImage(resetType redfish.ResetType) planner {

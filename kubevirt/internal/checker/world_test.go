@@ -26,7 +26,7 @@ var platforms = []*platform{
 	{"with the legacy role", model.Capabilities{RebootPolicy: true, ConsoleLog: true}, plan.PowerPermissions{DeletePods: true}},
 }
 
-// barePlatform differs from the others only at an installer's reboot, so it has one setup.
+// barePlatform differs from the others only at an installer's reboot, so it has few setups.
 var barePlatform = &platform{"with neither rebootPolicy nor a log", model.Capabilities{}, allPermissions}
 
 // setup is a state that a search begins in.
@@ -51,7 +51,15 @@ func allSetups() (setups []setup) {
 				setup{p, strategy, "running an installer", []*action{oncePxe, forceRestart}})
 		}
 	}
-	return append(setups, setup{barePlatform, model.Always, "running an installer", []*action{oncePxe, forceRestart}})
+	for _, p := range []*platform{platforms[0], platforms[1], barePlatform} {
+		setups = append(setups,
+			setup{p, model.Always, "booted an image over a used disk", []*action{restartWithImage, finishImport}},
+			setup{p, model.Always, "booted an image over a blank disk", []*action{eraseDisk, restartWithImage, finishImport}})
+	}
+	return append(setups,
+		setup{platforms[0], model.Manual, "booted an image over a blank disk", []*action{eraseDisk, restartWithImage, finishImport}},
+		setup{platforms[0], model.Always, "waiting in an agent", []*action{eraseDisk, insert, finishImport, onceCD, forceRestart}},
+		setup{barePlatform, model.Always, "running an installer", []*action{oncePxe, forceRestart}})
 }
 
 // world is a state of the search. A copy shares nothing that a step changes.
@@ -211,6 +219,7 @@ func (w *world) slowSteps(isIdle bool, background [2]backgroundWork) (steps []*w
 	if wait := background[0].wait; isIdle && wait > 0 && wait <= maxWait {
 		next := *w
 		next.now = w.now.Add(wait)
+		next.awaitsOff = false // the client has had its time
 		next.tell("%s pass", wait)
 		steps = append(steps, &next)
 	}
@@ -306,7 +315,7 @@ func importedMedia(m *model.Machine) (media []*model.Medium) {
 func (w *world) key(k *keyWriter) uint64 {
 	k.now = w.now
 	k.text(w.setup.name)
-	k.flags(w.isRacing)
+	k.flags(w.isRacing, w.isDiskBlank)
 	k.vm(&w.vm)
 	k.vmi(&w.vmi)
 	k.fields(reflect.ValueOf(&w.observer).Elem())

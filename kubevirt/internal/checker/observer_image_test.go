@@ -1,0 +1,115 @@
+package checker
+
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// imageObserver knows whether an image is still wanted.
+type imageObserver struct {
+	// onceImage is the sequence number of the last image that a BootImage has booted, or 0.
+	onceImage    int
+	installation installationState
+	// ejectedImage is the sequence number of the last image whose BootImage was pending at an eject, or 0.
+	ejectedImage int
+	// keepsGuest is true from such an eject until the next action.
+	keepsGuest bool
+	// awaitsOff is true while a client that has selected the disk waits for its installer to power off.
+	awaitsOff bool
+}
+
+// installationState is how far the installer of onceImage has come.
+type installationState uint8
+
+const (
+	// installationInDoubt may have ended where the server could not see that.
+	installationInDoubt installationState = iota
+	installationOpen
+	// installationEnding has ended, and the server has yet to react. KubeVirt may create a VMI meanwhile.
+	installationEnding
+	installationOver
+)
+
+func (p *platform) hasLog() bool { return p.caps.ConsoleLog && p.caps.ReadLogs }
+
+// observeImageBoot is called for the first boot of a VMI.
+func (w *world) observeImageBoot() {
+	m := w.vm.machine()
+	cd := m.Medium(redfish.MediaCd)
+	isSelected := w.useOf(cd) == imageBooted && !w.vmi.hasFallenThrough()
+	switch {
+	case isSelected && w.hasActionBooted:
+		w.onceImage = int(cd.Insertion)
+		w.installation = installationOpen
+	case isSelected && m.Boot.BootsVirtualCD() && int(cd.Insertion) == w.onceImage:
+		w.installation = installationOpen
+	case w.vmi.booted == redfish.BootHdd:
+		w.endInstallation(w.setup.hasLog() && !w.vmi.deleted && !w.mustDeleteVMI() && w.request == nil)
+	}
+}
+
+// endInstallation is called when the guest reboots, powers off or boots its disk.
+func (w *world) endInstallation(isVisible bool) {
+	if w.installation != installationOpen {
+		return
+	}
+	w.installation = installationInDoubt
+	if isVisible && !w.isInstallerNew {
+		w.installation = installationEnding
+	}
+}
+
+// loseEvidence is called for anything that can take away the VMI, its log or the server's memory of them.
+func (o *imageObserver) loseEvidence() {
+	if o.installation == installationEnding {
+		o.installation = installationInDoubt
+	}
+}
+
+// observeInterference is called before each action.
+func (o *imageObserver) observeInterference(a *action) {
+	o.loseEvidence()
+	o.keepsGuest = false
+	o.awaitsOff = o.awaitsOff && a.endsDeployment
+}
+
+// observeImageResponse is called when a request has succeeded.
+func (w *world) observeImageResponse(j *job) {
+	m := j.planned.Machine
+	mayBeRestarted := j.isOverlapped || w.isInstallerNew || m.PendingStart.IsWaiting() || m.BootAction().IsApplied()
+	hasSteadyGuest := j.wasRunning && !mayBeRestarted
+	if j.action.ejects && m.BootAction().IsRunning() {
+		w.ejectedImage = int(m.BootAction().Medium.Insertion)
+		w.keepsGuest = hasSteadyGuest
+	}
+	runsInstaller := hasSteadyGuest && w.vmi.booted != redfish.BootHdd
+	if j.action.selectsDisk && runsInstaller {
+		w.awaitsOff = m.VM.RunStrategy == model.Always && !m.BootAction().IsRunning()
+	}
+}
+
+// checkImages is called after any change of the cluster, and when the server is idle.
+func (w *world) checkImages() {
+	if w.keepsGuest && w.mustDeleteVMI() {
+		w.broken = ejectCancels
+	}
+	media := w.vm.records.Media
+	if media == nil || !media.CD.Is(model.MediaReady) {
+		return
+	}
+	if int(media.CD.Insertion) == w.ejectedImage {
+		w.broken = ejectCancels
+	}
+	if int(media.CD.Insertion) != w.onceImage {
+		return
+	}
+	isTried := slices.Contains(w.vm.hardware.BootSequence(), model.VirtualCD)
+	if w.installation == installationOpen && !isTried {
+		w.broken = imageStays
+	}
+	if w.installation == installationOver && isTried && !w.vm.records.Boot.BootsVirtualCD() {
+		w.broken = imageLeaves
+	}
+}
