@@ -90,7 +90,7 @@ func (c *cluster) readFixture(t *testing.T, name string) string {
 func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 	t.Helper()
 	var seeds []runtime.Object
-	for i := range 700 { // raises the resourceVersion above those stored in boot overrides
+	for i := range 1000 { // raises the resourceVersion above those stored in boot overrides
 		seeds = append(seeds, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("filler-", i)}})
 	}
 	for _, object := range objects {
@@ -165,6 +165,12 @@ func objectsOfKind(objects []*unstructured.Unstructured, kinds ...string) []*uns
 	})
 }
 
+func objectsIn(objects []*unstructured.Unstructured, namespace string) []*unstructured.Unstructured {
+	return slices.DeleteFunc(slices.Clone(objects), func(object *unstructured.Unstructured) bool {
+		return object.GetNamespace() != namespace
+	})
+}
+
 func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 	t.Helper()
 	client, err := rest.HTTPClientFor(simulator.RESTConfig())
@@ -173,6 +179,9 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 	var toSimulator, toCaptured []string
 	for path, uid := range c.capturedUIDs(t) {
 		live := decode[unstructured.Unstructured](t, direct.Do(t, "GET "+path, nil).Text)
+		if strings.HasSuffix(path, "/pods") {
+			live = c.protectOnlyPod(t, live)
+		}
 		require.NotEmpty(t, live.GetUID(), "the simulator has not recreated %s", path)
 		// Only whole JSON values: inside annotations and as keys of Secrets, the captured UIDs are stored.
 		captured := fmt.Sprintf(":%q", uid)
@@ -190,6 +199,20 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 	c.mux.Handle("/", &replacingProxy{direct, strings.NewReplacer(toSimulator...), strings.NewReplacer(toCaptured...)})
 	c.api = harness.Client{URL: harness.Serve(t, c.mux).URL}
 	c.kubeconfig = harness.KubeconfigFile(t, &rest.Config{Host: c.api.URL})
+}
+
+// protectOnlyPod returns the one pod of a list, because a launcher's name is random. The only record that refers to a pod is
+// that of a failed move, so the cluster goes on refusing to delete it.
+func (c *cluster) protectOnlyPod(t *testing.T, list unstructured.Unstructured) unstructured.Unstructured {
+	t.Helper()
+	pods, err := list.ToList()
+	require.NoError(t, err)
+	require.Len(t, pods.Items, 1)
+	pod := pods.Items[0]
+	c.mux.HandleFunc("DELETE /api/v1/namespaces/"+pod.GetNamespace()+"/pods/"+pod.GetName(), func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusForbidden)
+	})
+	return pod
 }
 
 // replacingProxy replaces text in requests and in response bodies. It forwards responses line by line, for watches.

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -111,7 +110,7 @@ func checkCustomResources(t *testing.T, r release) {
 		roundTrip[v1alpha1.HostMaintenance](t, object)
 	}
 	for _, object := range objectsOfKind(objects, "VirtualizedControlPlane") {
-		requireNoRollout(t, roundTrip[v1alpha1.VirtualizedControlPlane](t, object), objects)
+		requireNoRollout(t, roundTrip[v1alpha1.VirtualizedControlPlane](t, object), objectsIn(objects, object.GetNamespace()))
 	}
 }
 
@@ -120,6 +119,9 @@ func requireNoRollout(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, obj
 	for i := range int(plane.Spec.Replicas) {
 		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{}) //nolint:staticcheck // the released name
 		require.NoError(t, err)
+		if i < len(plane.Status.Members) && plane.Status.Members[i].Phase == v1alpha1.MemberMissing {
+			continue // the release has not created its VM
+		}
 		stored := roundTrip[kubevirtv1.VirtualMachine](t, findObject(t, objects, "VirtualMachine", desired.Name))
 		require.NotEmpty(t, vmpolicy.Revision(stored))
 		require.Equal(t, vmpolicy.Revision(stored), vmpolicy.Revision(desired), desired.Name)
@@ -153,9 +155,7 @@ func checkControllerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
 	c.serveControllerObjects(t)
 	// The control plane in namespace cp is at rest. Those in other namespaces have work left, which the scenarios follow.
-	atRest := slices.DeleteFunc(slices.Clone(c.objects), func(object *unstructured.Unstructured) bool {
-		return object.GetNamespace() != "cp"
-	})
+	atRest := objectsIn(c.objects, "cp")
 	nodes := objectsOfKind(c.objects, "Node")
 	membersBefore := c.snapshot(t, atRest)
 	nodesBefore := c.snapshot(t, nodes)

@@ -25,16 +25,16 @@
 //     controller-scenarios.yaml says how the controller and the commands continue from them. See step for the format.
 //   - metrics-*.txt list the name, type and label names of each metric that the two processes then served.
 //
-// The objects of cec4f179 have every record and field that it added, and leave most unchanged ones to 52769e8. The PVCs
-// of its plain VMs were given the created-by label and the storage-provisioner annotation, which a cluster sets and its
-// simulator did not.
+// The objects of cec4f179 and a2c89964 have every record and field that each added, and leave most unchanged ones to 52769e8.
+// The PVCs of cec4f179's plain VMs were given the created-by label and the storage-provisioner annotation, which a cluster sets
+// and its simulator did not. Likewise, a2c89964's unfinished root disk was given CDI's annotations. For that release, the proxy
+// kept two members' pods from being deleted, and a stub was the target cluster.
 //
 // Reset claims and eviction admissions expire within a minute. A slow machine would miss them, so no scenario expects them
 // to be in force. The toleration drain-deadlock is missing, because it is on a launcher pod, which the simulator recreates.
 //
-// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit cec4f179, to catch
+// Only testdata/help.txt has prose, and it may change. It holds the --help of every command of commit a2c89964, to catch
 // accidental changes; added flags and commands pass. To accept a rewording, or to record a command after adding its
 // heading, run go test ./test/compat -run TestHelpIsUnchanged -update-help.
-//
 // All passwords, tokens and private keys in the fixtures were generated for them and protect nothing.
 package compat

@@ -40,7 +40,7 @@ func specThatRuns(vmi *unstructured.Unstructured) map[string]any {
 // restoreVMAround gives the VMI's VM its captured spec, and takes the VMI as far towards its end as it was.
 func (c *cluster) restoreVMAround(t *testing.T, vmi *unstructured.Unstructured) {
 	t.Helper()
-	vm := findObject(t, c.objects, "VirtualMachine", vmi.GetName())
+	vm := findObject(t, objectsIn(c.objects, vmi.GetNamespace()), "VirtualMachine", vmi.GetName())
 	replaceSpec := []any{map[string]any{"op": "replace", "path": "/spec", "value": vm.Object["spec"]}}
 	jsonPatch := http.Header{"Content-Type": {"application/json-patch+json"}}
 	step{Body: replaceSpec, Status: http.StatusOK}.write(t, c.api.With(jsonPatch), "PATCH "+vmPath(vmi))

@@ -116,6 +116,10 @@ func TestMembersSurviveUpgradeUninstallAndReinstall_cec4f179(t *testing.T) {
 	upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane")
 }
 
+func TestMembersSurviveUpgradeUninstallAndReinstall_a2c89964(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "a2c89964", "Namespace", "VirtualizedControlPlane")
+}
+
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
 func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
 	e := newEnv(t)

@@ -1,0 +1,9 @@
+/apis/kubevirt.io/v1/namespaces/connected/virtualmachineinstances/solo-0: 3a36c218-4ea4-4ea1-b6cc-17b121766d42
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-0: a1a4e73f-9006-4e5d-b1dd-918610d8ef9b
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-1: a956e736-9cba-438e-aad8-ad55163b3400
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-2: 3702ccbc-24cf-4823-9c41-ebd4bbb526b1
+/apis/kubevirt.io/v1/namespaces/image/virtualmachineinstances/solo-0: bc80430c-ae9e-4960-8200-078a1b5cb0c2
+/apis/kubevirt.io/v1/namespaces/moving/virtualmachineinstances/solo-0: cee557d6-aca5-4d24-bd41-07f1c4479ab5
+/apis/kubevirt.io/v1/namespaces/restored/virtualmachineinstances/solo-0: 85459190-4020-403f-ad50-60dc523c7a56
+/apis/kubevirt.io/v1/namespaces/stabilizing/virtualmachineinstances/solo-0: 7ddedd19-a640-46fb-bb2b-3ab9e354ccd7
+/api/v1/namespaces/moving/pods: 3d57b65f-f17f-4e39-be0e-b5e9df12e46c
