@@ -12,6 +12,7 @@ MODULES  = . test/lab test/clients/bmclib
 GOFILES  = $$(git ls-files --cached --others --exclude-standard '*.go')
 FUZZTIME ?= 20s
 SEED    ?= 1
+SEEDS   ?= 8
 FUZZDIRS ?= .
 # Without -trimpath, a checkout at another path is compiled again. It is exported for the builds within tests and scripts.
 override GOFLAGS := $(filter-out -trimpath,$(or $(GOFLAGS),$(shell $(GO) env GOFLAGS))) -trimpath
@@ -29,7 +30,7 @@ RACE     = -race -gcflags=golang.org/x/crypto/blowfish=-race=false
 SLOWEST  = ./test/e2e ./kubevirt ./test/history ./test/process ./test/contract ./test/conformance ./test/compat
 ALL      = $(SLOWEST) ./...
 # The packages left out have no test that runs with -short and without a lab, and each takes seconds to link.
-FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|controlplane|neighbours|real|soak)$$')
+FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|compat/comparison|controlplane|neighbours|real|soak)$$')
 # The program that the tests start. Without it, each package builds its own.
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 # The packages in which concurrent requests share state. CI runs these under the race detector, and the controllers on the lab.
@@ -93,6 +94,15 @@ verify: verify-api verify-manifests ## check API compatibility, formatting, modu
 .PHONY: test-long
 test-long: ## run the tests of make test at full size
 	$(TEST) $(ALL)
+
+.PHONY: test-releases
+test-releases: build ## compare this build with the releases on SEEDS sequences of requests, starting with SEED (needs the Git history)
+	E2E_BINARY='$(E2E_BINARY)' $(TEST) ./test/compat/comparison -seed $(SEED) -seeds $(SEEDS) $(ARGS)
+
+# The pattern selects no subtest, so the test only builds the releases.
+.PHONY: releases-compile
+releases-compile: ## fill the build cache for test-releases
+	$(TEST) ./test/compat/comparison -run '/^$$'
 
 # The life cycle checker has one goroutine.
 .PHONY: race

@@ -21,6 +21,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           path: source
+          fetch-depth: 0 # test-releases builds earlier commits
           persist-credentials: false
       - name: Check out the Redfish schemas
         if: vars.REDFISH_SCHEMA_REPOSITORY != ''
@@ -42,6 +43,7 @@ jobs:
           cache-dependency-path: source/**/go.sum
       - run: make verify
       - run: make test
+      - run: make test-releases
       - run: make test-chart test-alerts
       - run: make lint
       - run: make lint-ui test-ui
