@@ -3,6 +3,7 @@ package real
 import (
 	"encoding/json"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,8 +69,23 @@ func (n ironicNode) testLifecycle(awaitHealthy func()) {
 	log := n.bootLog()
 	require.Equal(n.t, []string{"boot agent", "disk partitioned", "disk empty"}, log[len(log)-3:], "the cleaning")
 
+	n.restartSpare()
+	before := len(n.guestLogs())
 	n.deploy()
+	require.Len(n.t, n.guestLogs(), before+1, "the restarted agent must have done the deployment")
 	awaitHealthy()
+}
+
+// restartSpare ends the pod of a waiting agent, as a drain does. The next VMI falls through its empty disk to the ISO.
+func (n ironicNode) restartSpare() {
+	before := len(n.guestLogs())
+	// The agent ignores the power button.
+	kubectl(n.t, "-n", n.namespace, "delete", "pod", "-l", "kubevirt.io/created-by="+string(n.vmi().UID), "--grace-period=1", "--wait=false")
+	await(n.t, "the agent's next boot", n.guestLogs, func(logs [][]string) bool {
+		return len(logs) > before && slices.Contains(logs[before], "boot agent")
+	})
+	previous := n.lastHeartbeat()
+	await(n.t, "a heartbeat of the restarted agent", n.lastHeartbeat, func(at string) bool { return at != previous })
 }
 
 // requireInventory checks what only the agent can have reported.

@@ -63,6 +63,17 @@ func (n ironicNode) state() nodeState {
 	return s
 }
 
+func (n ironicNode) lastHeartbeat() string {
+	n.t.Helper()
+	var node struct {
+		Info struct {
+			Heartbeat string `json:"agent_last_heartbeat"`
+		} `json:"driver_internal_info"`
+	}
+	require.NoError(n.t, json.Unmarshal(n.ask(http.MethodGet, "?fields=driver_internal_info", nil), &node))
+	return node.Info.Heartbeat
+}
+
 // provision starts a transition and waits for a provision state. The timeout applies to each step on the way.
 func (n ironicNode) provision(verb, want string) {
 	n.t.Helper()

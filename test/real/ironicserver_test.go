@@ -4,9 +4,13 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httputil"
+	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -55,12 +59,43 @@ func serveIronicFiles(t *testing.T, dir string) {
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServer(http.Dir(dir)))
 	mux.Handle("/images/", http.FileServer(http.Dir(filepath.Join(labState, "ironic"))))
-	// The agent asks for the address of its pod.
-	mux.HandleFunc("/address", func(w http.ResponseWriter, r *http.Request) {
-		host, _, _ := net.SplitHostPort(r.RemoteAddr)
-		_, _ = io.WriteString(w, host)
-	})
+	mux.Handle("/address", &agentRelays{t: t, byMAC: map[string]*agentRelay{}})
 	serveAt(t, ironicFilesAddress, mux)
+}
+
+// agentRelays gives each agent an address that outlasts its pod, as DHCP on a provisioning network would. Ironic rejects
+// an agent that comes back with another one.
+type agentRelays struct {
+	t     *testing.T
+	mu    sync.Mutex
+	byMAC map[string]*agentRelay
+}
+
+type agentRelay struct {
+	address string
+	agent   atomic.Pointer[url.URL]
+}
+
+// ServeHTTP points the caller's relay at its pod, and responds with the relay's HOST:PORT.
+func (a *agentRelays) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	mac := r.URL.Query().Get("mac")
+	relay := a.byMAC[mac]
+	if relay == nil {
+		relay = &agentRelay{}
+		proxy := &httputil.ReverseProxy{
+			Rewrite:   func(r *httputil.ProxyRequest) { r.SetURL(relay.agent.Load()) },
+			Transport: &http.Transport{DisableKeepAlives: true},
+			// Ironic expects a broken connection from an agent that powers off.
+			ErrorHandler: func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) },
+		}
+		relay.address = strings.TrimPrefix(serveAt(a.t, bridgeIP+":0", proxy), "http://")
+		a.byMAC[mac] = relay
+	}
+	pod, _, _ := net.SplitHostPort(r.RemoteAddr)
+	relay.agent.Store(&url.URL{Scheme: "http", Host: net.JoinHostPort(pod, "9999")})
+	_, _ = io.WriteString(w, relay.address)
 }
 
 // ironicCall returns the body of a request that has to succeed. It repeats the request while the node is locked.
