@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -74,6 +75,9 @@ func (f *bootFixture) finishInstallation(t *testing.T, installer *model.Machine)
 	f.triggerGuestAction(t, "reboot")
 	f.waitForNextGuest(t, installer.VMI.UID)
 	f.waitForNode0(t, hasCDLeftBootOrder)
+	if installer.ShouldFollowLog() { // KubeVirt may have been quicker than the server, which then replaces that VMI
+		f.waitForNode0(t, func(m *model.Machine) bool { return isSettledOn(m) && !triesVirtualCD(&m.VMI.Hardware) })
+	}
 }
 
 func TestImageLeavesTheBootOrderWhenItsInstallerReboots(t *testing.T) {
@@ -129,6 +133,36 @@ func TestImageLeavesTheBootOrderWhenALaterVMIBootsTheDisk(t *testing.T) {
 			require.False(t, f.waitForNode0(t, hasCDLeftBootOrder).VM.Template.BIOSSerial)
 		})
 	}
+}
+
+// A VMI keeps its boot order for life.
+func TestGuestThatFallsThroughToASpentImageIsRestarted(t *testing.T) {
+	t.Parallel()
+	for name, release := range kubeVirtReleases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f, _ := startInstallation(t, release)
+			f.setDiskContent(t, "os")
+			f.evict(t)
+			installed := f.waitForNode0(t, hasCDLeftBootOrder)
+			require.True(t, triesVirtualCD(&installed.VMI.Hardware))
+
+			broken := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"blank",%q:"reboot"}}}`, guest.KeyContentOf+"root", guest.KeyDo)
+			_, err := f.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, broken, metav1.PatchOptions{})
+			require.NoError(t, err)
+			next := f.waitForNextGuest(t, installed.VMI.UID)
+			require.False(t, triesVirtualCD(&next.VMI.Hardware))
+			require.False(t, next.ShouldFollowLog())
+		})
+	}
+}
+
+func TestRefusalOfAnEjectNamesThePendingBoot(t *testing.T) {
+	t.Parallel()
+	f, _ := startInstallation(t, "1.9")
+	defer f.images.blockDownload("/slow.iso")()
+	f.boot(t, "/slow.iso", redfish.ResetForceRestart)
+	require.Contains(t, fmt.Sprint(f.node0(t).Describe().KubeVirt.Report.Risks), "The boot of an image is pending")
 }
 
 func TestSpentImageBootsWhenItIsSelected(t *testing.T) {

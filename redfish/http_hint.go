@@ -30,7 +30,7 @@ var (
 var valueHints = map[string]string{
 	"AlternativeNames":         "List host names and IP addresses.",
 	"BootNext":                 "Use an entry of BootOrder.",
-	"BootOptionEnabled":        "BootOptionEnabled must be true. To skip a device, move it to the end of BootOrder.",
+	"BootOptionEnabled":        "BootOptionEnabled must be true. To skip a device, move it to the end of BootOrder, or eject its image.",
 	"BootOrder":                "List each entry of the current BootOrder exactly once.",
 	"Context":                  fmt.Sprintf("Use at most %d bytes.", maxStringLength),
 	"Country":                  "Use a two-letter country code.",

@@ -27,8 +27,7 @@ type Installation struct {
 	Since time.Time `json:"since,omitzero"`
 	// Again is true if this record has replaced that of an earlier installer of the VM.
 	Again bool `json:"again,omitempty"`
-	// Continued is true if the VMI has no one-time boot of its own. It follows an installer that was not seen to finish,
-	// and has that image behind its disk.
+	// Continued is true if the VMI has no one-time boot of its own, but the image of an earlier one behind its disk.
 	Continued bool `json:"continued,omitempty"`
 	// Rebooted is true if the serial console log shows that the installer has run and then rebooted.
 	Rebooted bool `json:"rebooted,omitempty"`

@@ -50,11 +50,12 @@ func (e *ejectOperation) run(ctx context.Context) error {
 	}
 	if e.inserted {
 		e.report("ejected")
-	} else {
-		e.report("no image is inserted")
 	}
 	if e.before.isBootPending() {
 		return e.confirmCancellation(ctx)
+	}
+	if !e.inserted {
+		e.report("no image is inserted")
 	}
 	return nil
 }

@@ -62,9 +62,14 @@ func (w *world) observeBootAction(before *cluster) {
 	}
 }
 
-// observeReboot is called when a guest has rebooted within its VMI. The server may replace an installer's.
+// observeReboot is called when a guest has rebooted within its VMI.
 func (w *world) observeReboot() {
 	w.observeBoot()
+	w.allowReplacement()
+}
+
+// allowReplacement lets the server replace a VMI that has just booted an installer.
+func (w *world) allowReplacement() {
 	if w.isInstallerNew && !w.mustBeOff {
 		w.allowAnotherStart()
 		w.mayFail = true
@@ -92,6 +97,7 @@ func (w *world) observeImage() {
 // observeInstallation is called when the server has left a new installer running.
 func (w *world) observeInstallation() {
 	if w.vmi.hasFallenThrough() { // that is no one-time boot
+		w.observeFallThrough()
 		return
 	}
 	if w.installs == 0 && !w.wasExcused && !w.isRepeatExcused() {

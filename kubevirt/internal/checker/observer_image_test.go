@@ -45,8 +45,21 @@ func (w *world) observeImageBoot() {
 		w.installation = installationOpen
 	case isSelected && m.Boot.BootsVirtualCD() && int(cd.Insertion) == w.onceImage:
 		w.installation = installationOpen
+	case w.vmi.hasFallenThrough() && w.installation != installationOpen:
+		w.allowReplacement() // KubeVirt may have created the VMI before the image left the boot order
 	case w.vmi.booted == redfish.BootHdd:
 		w.endInstallation(w.setup.hasLog() && !w.vmi.deleted && !w.mustDeleteVMI() && w.request == nil)
+	}
+}
+
+// observeFallThrough is called when the server has left a guest running that has booted the image behind its disk.
+func (w *world) observeFallThrough() {
+	m := w.vm.machine()
+	cd := m.Medium(redfish.MediaCd)
+	hasEnded := w.installation == installationEnding || w.installation == installationOver
+	isSpent := hasEnded && cd.IsInserted() && int(cd.Insertion) == w.onceImage
+	if isSpent && w.setup.hasLog() && !m.Boot.BootsVirtualCD() {
+		w.broken = imageLeaves
 	}
 }
 

@@ -72,14 +72,16 @@ func (m *Machine) ShouldFollowLog() bool {
 }
 
 func (m *Machine) hasBootLog() bool {
-	if !m.IsInstallerVMI() || !m.LegacySince.IsZero() { // the legacy implementation may still manage the VM
+	hasSpentImage := m.CanFallThroughToSpentImage()
+	mayBootInstaller := m.IsInstallerVMI() || hasSpentImage
+	if !mayBootInstaller || !m.LegacySince.IsZero() { // the legacy implementation may still manage the VM
 		return false
 	}
 	if h := &m.VMI.Hardware; h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
 		return false
 	}
 	installation := m.InstallerBoot()
-	if !installation.Disk || m.WatchesReboots() {
+	if hasSpentImage || !installation.Disk || m.WatchesReboots() {
 		return true
 	}
 	// The disk's boot can be recorded just before what it means for the image.

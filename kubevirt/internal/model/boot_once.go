@@ -3,6 +3,7 @@ package model
 import (
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -83,9 +84,22 @@ func (m *Machine) continuesInstallation() bool {
 	return slices.Index(m.VMI.Hardware.BootSequence(), VirtualCD) > 0
 }
 
-// RepeatsOneTimeImage reports whether a further boot of the active VMI from a CD is that of an image that must boot only once.
-func (m *Machine) RepeatsOneTimeImage() bool {
+// CanFallThroughToOneTimeImage reports whether the active VMI has an image behind its disk that must boot only once. It must be
+// the first CD, because the log does not say which drive is which.
+func (m *Machine) CanFallThroughToOneTimeImage() bool {
 	cd, b := m.Medium(redfish.MediaCd), m.Override()
+	isOneTimeImage := cd.IsInserted() && cd.Once
 	isSelected := b.BootsVirtualCD() || b.CDPosition != nil
-	return cd.IsInserted() && cd.Once && !isSelected && m.TriesImage()
+	if !isOneTimeImage || isSelected || !m.IsActive() {
+		return false
+	}
+	sequence := m.VMI.Hardware.firmwareSequence()
+	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool { return d.Kind == bootorder.CD && d.CanBoot() })
+	return i > 0 && sequence[i].Name == VirtualCD.ID
+}
+
+// CanFallThroughToSpentImage is true for a VMI that was created before the image left the boot order. It keeps its order
+// for life, so the service follows its log, and replaces it if the firmware starts the image.
+func (m *Machine) CanFallThroughToSpentImage() bool {
+	return m.HasVM() && m.CanFallThroughToOneTimeImage() && m.CurrentCD().IsSpent()
 }

@@ -19,7 +19,7 @@ func (m *Machine) InstallerBoot() record.Installation {
 	if uid := m.unrecordedInstaller(installation); uid != "" {
 		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: uid, Again: installation.BelongsTo(m.VM.UID)}
 	} else if m.continuesInstallation() && !installation.Describes(m.VMI.UID) {
-		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: m.VMI.UID, Again: true, Continued: true}
+		installation = m.ContinuedInstallation()
 	}
 	if m.VMI != nil && installation.Describes(m.VMI.UID) && installation.Since.IsZero() { // it is new, or from an earlier release
 		installation.VM = m.VM.UID
@@ -29,6 +29,11 @@ func (m *Machine) InstallerBoot() record.Installation {
 		installation.End = m.installerEnd(installation.VMI)
 	}
 	return installation
+}
+
+// ContinuedInstallation returns a new record for the active VMI, which has no one-time boot of its own.
+func (m *Machine) ContinuedInstallation() record.Installation {
+	return record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: m.VMI.UID, Again: true, Continued: true}
 }
 
 // unrecordedInstaller returns the UID of a VMI that has consumed a one-time boot and is not the stored one, or "".

@@ -127,7 +127,8 @@ func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 // mayBeInstalledUnreported reports whether a running controller might have ended the member's first installation by now.
 func (m *Machine) mayBeInstalledUnreported() bool {
 	installation := m.InstallerBoot()
-	if !installation.BelongsTo(m.VM.UID) || !installation.HasFinished() {
+	mayHaveFinished := installation.HasFinished() || installation.Continued
+	if !installation.BelongsTo(m.VM.UID) || !mayHaveFinished {
 		return false
 	}
 	return m.IsReady() || m.currentReport() == nil

@@ -11,7 +11,7 @@ import (
 // migration or a log rotation, only the record has the earlier boots.
 func BootHistory(m *model.Machine) bootlog.History {
 	installation := m.InstallerBoot()
-	if installation.LastBoot().IsZero() {
+	if !m.IsInstallerVMI() || installation.LastBoot().IsZero() {
 		return bootlog.History{}
 	}
 	return bootlog.Resume(installation.LastBoot(), !installation.Repeated.IsZero())
@@ -24,34 +24,57 @@ func BootHistory(m *model.Machine) bootlog.History {
 // its patch or after it, so that one replica does, and only if the boot has just begun.
 func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
 	known := m.InstallerBoot()
-	if !m.ShouldFollowLog() || boot.Source == "" || !boot.At.After(known.LastBoot()) {
+	if !m.ShouldFollowLog() || boot.Source == "" || known.Version > record.InstallationVersion {
 		return Patch{}, false
 	}
-	next := known
-	next.Disk = boot.Source == redfish.BootHdd
-	repeats := boot.IsInstaller() && boot.AfterAttempt
-	// A second boot may follow a boot loader's reset. A third is a loop, however short the others were.
-	hasRebooted := repeats && (boot.AfterInstaller || boot.AfterRepeat)
-	next.Rebooted = known.Rebooted || hasRebooted
-	hasTriedInstaller := boot.IsInstaller() || boot.AfterAttempt
-	switch {
-	case repeats:
-		next.Repeated = boot.At
-	case hasTriedInstaller && known.LastBoot().IsZero():
-		next.Booted = boot.At
+	bootsOneTimeImage := boot.Source == redfish.BootCd && m.CanFallThroughToOneTimeImage()
+	if !m.IsInstallerVMI() {
+		if !bootsOneTimeImage { // that is all for which the log of any other VMI is followed
+			return Patch{}, false
+		}
+		known = m.ContinuedInstallation()
 	}
+	next := withBoot(known, boot)
 	if next == known {
 		return Patch{}, false
 	}
 	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
-	isUnwanted := m.MustRestartAtReboot() || boot.Source == redfish.BootCd && m.RepeatsOneTimeImage()
-	return patch, hasRebooted && isUnwanted
+	if bootsOneTimeImage {
+		patch.storeCD(m) // the replaced record may have been the evidence that the image is spent
+		return patch, followsInstaller(boot) || m.CurrentCD().IsSpent()
+	}
+	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
+}
+
+// withBoot returns the record with what the boot adds to it.
+func withBoot(known record.Installation, boot bootlog.Boot) record.Installation {
+	if !boot.At.After(known.LastBoot()) {
+		return known
+	}
+	next := known
+	next.Disk = boot.Source == redfish.BootHdd
+	next.Rebooted = known.Rebooted || followsInstaller(boot)
+	hasTriedInstaller := boot.IsInstaller() || boot.AfterAttempt
+	switch {
+	case boot.IsInstaller() && boot.AfterAttempt:
+		next.Repeated = boot.At
+	case hasTriedInstaller && known.LastBoot().IsZero():
+		next.Booted = boot.At
+	}
+	return next
+}
+
+// followsInstaller reports whether an installer that has run is being started again. A second boot may follow a boot loader's
+// reset. A third is a loop, however short the others were.
+func followsInstaller(boot bootlog.Boot) bool {
+	hasRunInstaller := boot.AfterInstaller || boot.AfterRepeat
+	return boot.IsInstaller() && boot.AfterAttempt && hasRunInstaller
 }
 
 // RecordImage returns the patch that stores what the firmware has done with the image in the virtual CD. It is empty if that
 // is nothing new.
 func RecordImage(m *model.Machine, image bootlog.Image) (patch Patch) {
-	if !m.ShouldFollowLog() {
+	if !m.ShouldFollowLog() || !m.IsInstallerVMI() {
 		return Patch{}
 	}
 	known := m.InstallerBoot()

@@ -129,7 +129,7 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 		return risk.ImageBoot{State: risk.ImagePassedOver, Message: passedOverMessage(m)}
 	case installation.Image == record.ImageStarted:
 		return risk.ImageBoot{State: risk.ImageStarted}
-	case caps != nil && m.CanReadLog(*caps):
+	case caps != nil && m.CanReadLog(*caps) && !m.CanFallThroughToSpentImage(): // the disk has booted instead
 		return risk.ImageBoot{State: risk.ImagePending}
 	default:
 		return risk.ImageBoot{}

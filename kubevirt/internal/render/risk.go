@@ -110,12 +110,20 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 		list = append(list, risk.New(risk.GuestRunning, "The VM is not off, so booting an image restarts it.", ""))
 	}
 	if m.MayNeedImage(in.Now) {
-		list = append(list, risk.New(risk.InstallerNeedsImage, "An installer may still need the image.", "Wait until the VM has booted from its disk."))
+		list = append(list, neededImage(m))
 	}
 	if m.MayRunInstaller(in.Now) && !m.IsStopping() && !m.HasPassedOverImage() {
 		list = append(list, risk.New(risk.InstallerInterrupted, "The guest may be running an installer, which this interrupts.", ""))
 	}
 	return append(list, skippedShutdown(m)...)
+}
+
+func neededImage(m *model.Machine) risk.Risk {
+	resolution := "Wait until the VM has booted from its disk."
+	if m.BootAction().IsRunning() { // whoever wants to call it off must not be told to wait
+		resolution = "The boot of an image is pending, and goes on unless you eject or cancel its task."
+	}
+	return risk.New(risk.InstallerNeedsImage, "An installer may still need the image.", resolution)
 }
 
 // imageRisks are about an installation that would begin now.

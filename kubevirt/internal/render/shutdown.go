@@ -17,7 +17,7 @@ func skippedShutdown(m *model.Machine) []risk.Risk {
 		return nil
 	}
 	message := fmt.Sprintf("The VMI has terminationGracePeriodSeconds %d, so even a graceful stop or restart cuts the power.", m.VMI.GraceSeconds())
-	return []risk.Risk{risk.New(risk.ShutdownSkipped, message, "Raise it in the VirtualMachine for the next start, and shut this guest down from inside.")}
+	return []risk.Risk{risk.New(risk.ShutdownSkipped, message, "Raise it in the VirtualMachine, which takes effect at the next start.")}
 }
 
 // powerCutConditions has the time in its message, because another guest may be running by now.
