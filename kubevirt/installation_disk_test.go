@@ -66,6 +66,19 @@ func TestImageThatIsPassedOverLeadsToTheDiskAndNotToAnOldInstaller(t *testing.T)
 	}
 }
 
+func TestTargetCdIsTheOwnCDAgainAfterAnImportIsEjected(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{KubeVirt: "1.7"})
+	f.eject(t, "node-0")
+	f.patchVM(t, `{"spec":{"template":{"spec":{"domain":{"devices":{"disks":[{"name":"root","bootOrder":1},{"name":"own","cdrom":{"bus":"sata"}}]}},
+		"volumes":[{"name":"root","dataVolume":{"name":"node-0-root"}},{"name":"own","containerDisk":{"image":"installer"}}]}}}}`)
+	defer f.images.blockDownload("/slow.iso")()
+	f.insert(t, "node-0", f.images.URL+"/slow.iso")
+	f.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
+	f.eject(t, "node-0")
+	require.Equal(t, "own", f.store.Get(modeltest.Node0).VM.Template.BootSequence()[0].ID)
+}
+
 func TestRetainedVolumeThatIsAppliedWithItsVMMayHoldData(t *testing.T) {
 	t.Parallel()
 	b, _ := startCluster(t).startReplica(t)

@@ -51,10 +51,14 @@ func CheckMutable(m *model.Machine, device redfish.MediaID) error {
 	}
 }
 
-// SetMedium returns the patch that writes a device's medium. It changes the template only to attach or detach a volume.
+// SetMedium returns the patch that writes a device's medium. It changes the template only to attach or detach a volume,
+// or if an eject changes what the boot override selects.
 func SetMedium(m *model.Machine, device redfish.MediaID, next *model.Medium, caps model.Capabilities) (patch Patch) {
-	if ChangesDrive(m, device, next) {
-		patch = Template(m, nil, m.WithMedium(device, next).DesiredDrives(caps), caps)
+	after := m.WithMedium(device, next)
+	if cancelsSelectedImport(m, device, next) {
+		patch = Template(after, nil, after.DesiredDrives(caps), caps) // for m, the import still counts as an image
+	} else if ChangesDrive(m, device, next) {
+		patch = Template(m, nil, after.DesiredDrives(caps), caps)
 	}
 	patch.SetAnnotation(m, model.MediaAnnotations[device], next.String())
 	return patch
@@ -62,7 +66,13 @@ func SetMedium(m *model.Machine, device redfish.MediaID, next *model.Medium, cap
 
 // ChangesDrive reports whether [SetMedium] depends on KubeVirt's capabilities.
 func ChangesDrive(m *model.Machine, device redfish.MediaID, next *model.Medium) bool {
-	return m.Medium(device).Is(model.MediaReady) || next.Is(model.MediaReady)
+	return m.Medium(device).Is(model.MediaReady) || next.Is(model.MediaReady) || cancelsSelectedImport(m, device, next)
+}
+
+// cancelsSelectedImport reports whether the boot override loses its image, and so stands for the VM's own CD-ROMs again.
+func cancelsSelectedImport(m *model.Machine, device redfish.MediaID, next *model.Medium) bool {
+	cancelsImport := m.Medium(device).Is(model.MediaImporting) && next.Is(model.MediaEmpty)
+	return cancelsImport && device == redfish.MediaCd && m.Override().BootsVirtualCD()
 }
 
 // FailStart adds to the patch that fails an import the failure of the start that waits for it, so that the VM does not

@@ -30,6 +30,15 @@ var corrections = []correction{
 			}
 		},
 	},
+	// After an eject during an import, the target Cd must stand for the VM's own CD-ROM again, as it does in cec4f179.
+	{
+		releases: []string{"a2c89964"},
+		ignore: func(vm setup, s *state) {
+			if vm.OwnCD && s.Boot.selectsCD() && s.CD.Status.State != "Enabled" {
+				s.NextBoot = nil
+			}
+		},
+	},
 }
 
 type release struct {
