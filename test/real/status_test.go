@@ -99,3 +99,12 @@ func testUntrustedCertificate(t *testing.T, c *cluster) {
 func unhealthyBecause(cause string) func(resource) bool {
 	return func(r resource) bool { return r.Status.Health != "OK" && r.Status.Conditions.mention(cause) }
 }
+
+// With a blank disk the guest stays in its firmware, which ignores the power button.
+func TestPowerCutAtTheEndOfTheGracePeriodIsReported(t *testing.T) {
+	v := newCluster(t, gatesOn).newVM(t, vmOptions{})
+	kubectl(t, "-n", v.namespace, "patch", "vm", v.name, "--type=merge", "-p", `{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":5}}}}`)
+	v.resetUntil("On", "On")
+	v.resetUntil("GracefulShutdown", "Off")
+	await(t, "the condition", v.system, func(s resource) bool { return s.Status.Conditions.mention("its power was cut") })
+}
