@@ -81,6 +81,12 @@ func TestSmallDebianImagesBootOrTheUserIsToldWhyNot(t *testing.T) {
 			t.Run(name+" "+firmware, func(t *testing.T) {
 				t.Parallel()
 				v := c.newVM(t, vmOptions{domain: firmwareYAML(firmware, "none")})
+				// memtest86+ can take over before SeaBIOS has ended the line of its announcement, which the log then lacks.
+				if name == "memtest86+x64.iso" && firmware == bios {
+					require.Regexp(t, "started with the image|could not be confirmed", v.command("boot", "--iso", server+name))
+					tc.awaitImage(v)
+					return
+				}
 				switch failure := tc.failures[firmware]; failure {
 				case "":
 					v.requireBoots(server+name, tc.awaitImage)
