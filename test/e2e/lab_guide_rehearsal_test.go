@@ -77,8 +77,13 @@ func namespaceContent(t *testing.T) string {
 func plant(t *testing.T, manifest string) {
 	t.Helper()
 	file := harness.File(t, manifest)
+	before := namespaceContent(t)
 	kubectl(t, "apply", "-n", guideNamespace, "-f", file)
-	t.Cleanup(func() { kubectl(t, "delete", "-n", guideNamespace, "-f", file) })
+	t.Cleanup(func() {
+		kubectl(t, "delete", "-n", guideNamespace, "-f", file)
+		// The next rehearsal compares the namespace's content, so the garbage collector must have finished.
+		harness.Eventually(t, func() bool { return namespaceContent(t) == before }, "its dependents are gone")
+	})
 }
 
 // configureKubeVirt sets a key of its configuration until the test ends.
