@@ -125,8 +125,8 @@ func toCached[W any, R model.Object, P model.Wire[W, R]](t *testing.T, object an
 	return cached, data
 }
 
-// askServer returns what the server publishes about prod-0, and whether reset protection refuses to force it off.
-func askServer(t *testing.T, o *quorum.Objects) (published *redfish.Member, refused bool) {
+// newBackendWithMembers returns a backend that has cached the objects, and can read but not change them.
+func newBackendWithMembers(t *testing.T, o *quorum.Objects) *Backend {
 	t.Helper()
 	api := readOnlyAPI{"virtualmachines": {}, "virtualmachineinstances": {}}
 	b := newInMemoryBackend(t, api, modeltest.Machine(model.Halted, "ended"))
@@ -141,6 +141,13 @@ func askServer(t *testing.T, o *quorum.Objects) (published *redfish.Member, refu
 		api["virtualmachineinstances"][vmi.Name] = data
 		b.store.SetVMI(vmi.Key, vmi)
 	}
+	return b
+}
+
+// askServer returns what the server publishes about prod-0, and whether reset protection refuses to force it off.
+func askServer(t *testing.T, o *quorum.Objects) (published *redfish.Member, refused bool) {
+	t.Helper()
+	b := newBackendWithMembers(t, o)
 	published = b.systemNamed(t, "prod-0").Describe().KubeVirt.Member
 	err := b.tryReset(t, "prod-0", redfish.ResetForceOff)
 	refused = strings.Contains(fmt.Sprint(err), "Reset protection")

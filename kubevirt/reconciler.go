@@ -48,10 +48,13 @@ var clusterKey = model.Key{}
 var pruneKey = model.Key{Name: "prune"}
 
 func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
-	if m.HasVM() && (plan.HasWork(m) || m.NeedsExpansion()) {
+	if !m.HasVM() {
+		return
+	}
+	if plan.HasWork(m) || m.NeedsExpansion() || m.IsWarmingUp() {
 		r.queue.Add(k)
 	}
-	if m.HasVM() && r.awaitsFirstVM.CompareAndSwap(true, false) {
+	if r.awaitsFirstVM.CompareAndSwap(true, false) {
 		r.queue.Add(model.Key{Namespace: k.Namespace})
 	}
 }
@@ -133,6 +136,9 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 		r.prefetchCapabilities(ctx, k)
 		r.reviewLogAccess(ctx, k)
 		return
+	}
+	if remaining := r.backend.store.CheckWarmUp(k); remaining > 0 {
+		r.queue.AddAfter(k, remaining)
 	}
 	m := r.backend.store.Get(k)
 	if !m.HasVM() || !r.backend.store.IsSynced(k.Namespace) {

@@ -21,6 +21,7 @@ function onDataVolume(vm) {
   const spec = { source: { blank: {} }, storage: { resources: { requests: { storage: '1Gi' } } } };
   vm.spec.dataVolumeTemplates = [{ metadata: { name }, spec }];
   vm.spec.template.spec.volumes[0] = { name: 'root', dataVolume: { name } };
+  vm.spec.template.metadata.annotations['guest.kubevirt-redfish.io/content.root'] = 'os'; // so that its agent connects
   return vm;
 }
 

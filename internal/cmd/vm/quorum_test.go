@@ -7,11 +7,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -89,4 +92,31 @@ func TestNothingIsSentIfResetProtectionWouldRefuseAPart(t *testing.T) {
 	s.isReleased.Store(false)
 	require.Zero(t, s.writes.Load())
 	require.Contains(t, s.run(t, "power off vm/prod-0 --force"), "prod-0: Off\n")
+}
+
+func TestRestartsInALoopTakeDownOnlyOneUnmanagedMember(t *testing.T) {
+	for protection, refusal := range map[string]string{"Refuse": "Reset protection refuses", "Warn": "use --accept-risk QuorumLoss"} {
+		t.Run(protection, func(t *testing.T) {
+			s := newTestEnv(t, passThrough)
+			patch := func(name, format string, args ...any) {
+				vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+				require.NoError(t, s.cluster.Patch(t.Context(), vm, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, format, args...))))
+			}
+			const annotateGuest = `{"spec":{"template":{"metadata":{"annotations":{%q:%q}}}}}`
+			for _, name := range []string{"plain-0", "plain-1", "plain-2"} {
+				s.addPlainVM(t, name, map[string]string{"redfish-enabled": "true", markers.Cluster: "own"})
+				patch(name, `{"metadata":{"annotations":{%q:%q}}}`, markers.ResetProtection, protection)
+				patch(name, annotateGuest, guest.KeyContentOf+"root", "os")
+				patch(name, `{"spec":{"runStrategy":"Always","template":{"spec":{"readinessProbe":null}}}}`)
+			}
+			canBeSpared := func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 2 }
+			s.awaitSystem(t, "plain-0", func(r resource) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
+			patch("plain-0", annotateGuest, guest.KeyAgentDelay, "1h") // from its next start
+
+			require.Contains(t, s.run(t, "power restart vm/plain-0"), "plain-0: On\n")
+			require.Contains(t, s.run(t, "power restart vm/plain-1"), refusal)
+			require.Contains(t, s.run(t, "power restart vm/plain-2"), refusal)
+			require.Contains(t, s.run(t, "power off vm/plain-0 --force"), "plain-0: Off\n")
+		})
+	}
 }

@@ -120,6 +120,7 @@ func (w *WireVMI) Convert() (*VMI, error) {
 		Meta: id, Hardware: w.Spec.hardware(), Phase: intern(s.Phase), Node: intern(s.NodeName), Conditions: convertConditions(s.Conditions),
 		Topology: Topology{s.Topology.Sockets, s.Topology.Cores, s.Topology.Threads}, Memory: int64(s.Memory.GuestCurrent), GuestOS: intern(s.GuestOS.PrettyName),
 	}
+	r.probesReadiness = w.Spec.ReadinessProbe != nil
 	if a := w.Metadata.Annotations; a != nil {
 		r.Hardware.installerOnce = ParseBootState(a.BootRecord).IsArmed()
 	}

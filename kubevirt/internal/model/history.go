@@ -39,6 +39,8 @@ type history struct {
 	Stopped bool
 	// ForceRefused is true if the cluster has refused every way to shorten the shutdown of the current VMI.
 	ForceRefused bool
+	// warmedUp is true once the VMI of a member has run for [warmUpTime].
+	warmedUp bool
 	// Quorum is that of the VM's control plane, which the store counts.
 	Quorum Quorum
 	// PoweredOffUID is the last VMI for which a stop was requested, unless a start was requested too or since.

@@ -75,6 +75,8 @@ func (m *Machine) unreportedPhase() record.MemberPhase {
 		return record.MemberInstalling
 	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
 		return record.MemberUnknown
+	case m.IsWarmingUp():
+		return record.MemberStarting
 	case m.IsReady():
 		return record.MemberHealthy
 	case m.IsPaused(), m.ReadyUID == m.VMI.UID:
@@ -86,11 +88,15 @@ func (m *Machine) unreportedPhase() record.MemberPhase {
 
 // confirmPhase keeps a phase that counts towards quorum only while the VMI agrees, since the controller may be down.
 func (m *Machine) confirmPhase(reported record.MemberPhase) record.MemberPhase {
-	responds := m.VMI.Conditions.IsTrue("AgentConnected") || m.VM.HealthyVMI == m.VMI.UID
-	if reported == record.MemberHealthy && (!m.IsReady() || !responds) {
+	if reported == record.MemberHealthy && (!m.IsReady() || !m.guestResponds()) {
 		return record.MemberUnhealthy
 	}
 	return reported
+}
+
+// guestResponds reports whether the guest agent or the target cluster shows that the guest of the VMI is up.
+func (m *Machine) guestResponds() bool {
+	return m.VMI.Conditions.IsTrue("AgentConnected") || m.VM.HealthyVMI == m.VMI.UID
 }
 
 // isStabilizing believes the controller only while the VMI agrees, like [Machine.confirmPhase].

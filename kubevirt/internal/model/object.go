@@ -118,8 +118,10 @@ type VMI struct {
 	Topology     Topology // currentCPUTopology; zero when not reported
 	// outlastedGrace is true if it has failed at the end of its grace period. Here it fits into padding.
 	outlastedGrace bool
-	Memory         int64 // guestCurrent in bytes; 0 when not reported
-	GuestOS        string
+	// probesReadiness is false if Ready says only that QEMU runs. It fits into the same padding.
+	probesReadiness bool
+	Memory          int64 // guestCurrent in bytes; 0 when not reported
+	GuestOS         string
 }
 
 // PVC is a PersistentVolumeClaim.

@@ -47,7 +47,11 @@ func (q Quorum) Protects(m *Machine) bool {
 // HasResetProtection is false for a member that is down, so that it can always be fenced.
 func (m *Machine) HasResetProtection() bool {
 	isAnnotatedMember := m.ControlPlane() != "" && m.VM.Protection != ProtectionOff
-	return isAnnotatedMember && m.IsReady() && m.MemberPhase().IsUp()
+	if !isAnnotatedMember {
+		return false
+	}
+	// A guest that is warming up may hang in its boot, like one that has yet to pass its probe.
+	return m.IsReady() && !m.IsWarmingUp() && m.MemberPhase().IsUp()
 }
 
 // IsVoting reports whether the member counts towards quorum now.

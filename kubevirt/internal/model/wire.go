@@ -144,13 +144,14 @@ type wireStorage struct {
 
 // wireSpec is a VirtualMachineInstanceSpec.
 type wireSpec struct {
-	Architecture  string       `json:"architecture"`
-	Hostname      string       `json:"hostname"`
-	StartStrategy string       `json:"startStrategy"`
-	Grace         *int64       `json:"terminationGracePeriodSeconds"`
-	LivenessProbe *struct{}    `json:"livenessProbe"`
-	Domain        wireDomain   `json:"domain"`
-	Volumes       []wireVolume `json:"volumes"`
+	Architecture   string       `json:"architecture"`
+	Hostname       string       `json:"hostname"`
+	StartStrategy  string       `json:"startStrategy"`
+	Grace          *int64       `json:"terminationGracePeriodSeconds"`
+	ReadinessProbe *struct{}    `json:"readinessProbe"`
+	LivenessProbe  *struct{}    `json:"livenessProbe"`
+	Domain         wireDomain   `json:"domain"`
+	Volumes        []wireVolume `json:"volumes"`
 }
 
 type wireDomain struct {

@@ -1,6 +1,26 @@
 package store
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+)
+
+// CheckWarmUp returns how much longer a member is warming up, or 0. Once that time is over, it updates the member and
+// the quorum of its siblings, since no watch event will.
+func (s *Store) CheckWarmUp(k model.Key) time.Duration {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	m := s.machines[k]
+	if !m.IsWarmingUp() {
+		return 0
+	}
+	if remaining := m.WarmUpEnd().Sub(s.Now()); remaining > 0 {
+		return remaining
+	}
+	s.update(k, func(*model.Machine) {}) // every update tracks the warm-up
+	return 0
+}
 
 // updateQuorum sets the quorum of a changed machine, and replaces those of its present and former siblings whose quorum
 // has changed. Reads then need only the one machine. The caller holds the lock and has stored next.

@@ -75,6 +75,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	s.assignChassis(&next, old)
 	next.ApplyLegacyState(old, s.Now)
 	next.TrackStart(old, s.Now)
+	next.TrackWarmUp(s.Now)
 	s.updateQuorum(&next, old)
 	s.wakeWaiters(k)
 	s.OnChange(k, &next)
