@@ -46,8 +46,10 @@
         <Property Name="ControlPlane" Type="Edm.String"/>
         <Property Name="Member" Type="KubeVirt.v1_0_0.Member" Nullable="false"/>
         <Property Name="Risks" Type="Collection(KubeVirt.v1_0_0.Risk)" Nullable="false"/>
+        <Property Name="Activities" Type="Collection(Edm.String)" Nullable="false"/>
         <Property Name="NextFirmware" Type="Edm.String" Nullable="false"/>
         <Property Name="NextBoot" Type="Collection(Edm.String)" Nullable="false"/>
+        <Property Name="NextBootDisk" Type="Edm.String" Nullable="false"/>
         <Property Name="BootsAfterImage" Type="Edm.String" Nullable="false"/>
         <Property Name="ImageBoot" Type="KubeVirt.v1_0_0.ImageBoot" Nullable="false"/>
         <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>

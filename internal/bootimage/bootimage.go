@@ -31,9 +31,10 @@ type Warnings struct {
 }
 
 // CheckedHeader is "true" or "false" in the response to a dry run with a URL. A 204 alone proves no check, since earlier
-// releases also send it for an image that they could not read.
+// releases also send it for an image that they could not read. With "false", the last warning says why.
 const CheckedHeader = "X-Image-Checked"
 
+// uncheckedPrefix must not be reworded, because released commands match it.
 const uncheckedPrefix = "The image could not be checked: "
 
 // Unchecked returns the warning about a check that was not completed, or "" if cause is nil.
@@ -43,9 +44,6 @@ func Unchecked(cause error) string {
 	}
 	return uncheckedPrefix + cause.Error() + "."
 }
-
-// IsUnchecked reports whether a warning is from [Unchecked].
-func IsUnchecked(warning string) bool { return strings.HasPrefix(warning, uncheckedPrefix) }
 
 const uploadScheme = "upload:"
 

@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // connections is the number of VMs that are read at once.
@@ -87,14 +87,22 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		}
 		Boot struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
 		Oem  struct {
-			KubeVirt struct{ Node, ControlPlane string }
+			KubeVirt struct {
+				risk.Report
+				Node, ControlPlane string
+			}
 		}
 	}
 	if err := q.access.ReadSystem(ctx, r.client, &system); err != nil {
 		return err
 	}
+	var messages []string
+	for _, c := range system.Status.Conditions {
+		messages = append(messages, c.Message)
+	}
+	bmc.FillFromReleasedTexts(&system.Oem.KubeVirt.Report, messages)
 	q.PowerState = cmp.Or(system.PowerState, "Unknown")
-	q.BootPending = slices.ContainsFunc(system.Status.Conditions, func(c condition) bool { return c.Message == bmc.BootPending })
+	q.BootPending = system.Oem.KubeVirt.Has(risk.BootPending)
 	q.Conditions = system.Status.Conditions
 	if boot := system.Boot; boot.BootSourceOverrideEnabled == "Once" || boot.BootSourceOverrideEnabled == "Continuous" {
 		q.BootOverride = &bootOverride{Target: boot.BootSourceOverrideTarget, Enabled: boot.BootSourceOverrideEnabled}

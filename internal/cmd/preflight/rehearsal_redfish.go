@@ -49,12 +49,16 @@ type system struct {
 	}
 }
 
+func (s *system) messages() (list []string) {
+	for _, condition := range s.Status.Conditions {
+		list = append(list, condition.Message)
+	}
+	return list
+}
+
 // describe returns the messages of the system's conditions, which include those of an import.
 func (s *system) describe(otherwise string) string {
-	var messages []string
-	for _, condition := range s.Status.Conditions {
-		messages = append(messages, condition.Message)
-	}
+	messages := s.messages()
 	return cmp.Or(strings.Join(messages, " "), otherwise)
 }
 
@@ -105,6 +109,7 @@ func (r *rehearsal) awaitSystem(ctx context.Context, observe func(*system) (obst
 		if err := r.session.Get(ctx, r.address.Path(), &current); err != nil {
 			return "", err
 		}
+		bmc.FillFromReleasedTexts(&current.Oem.KubeVirt.Report, current.messages())
 		last = &current
 		return observe(last)
 	})
@@ -198,7 +203,7 @@ func (r *rehearsal) awaitFirmware(ctx context.Context) (preflight.Result, error)
 func (r *rehearsal) checkReboot(ctx context.Context) (preflight.Result, error) {
 	const disk = "disk " + vmpolicy.RootDisk
 	last, err := r.awaitSystem(ctx, func(s *system) (string, error) {
-		if next := s.Oem.KubeVirt.NextBoot; len(next) == 0 || next[0] != disk {
+		if s.Oem.KubeVirt.NextBootDisk != vmpolicy.RootDisk {
 			return "The next start would not boot " + disk + ".", nil
 		}
 		return "", nil

@@ -73,6 +73,13 @@ func (m messages) appendTo(text string) string {
 	return text
 }
 
+func (m messages) texts() (list []string) {
+	for _, entry := range m {
+		list = append(list, entry.Message)
+	}
+	return list
+}
+
 // since returns those that are not among the earlier ones.
 func (m messages) since(earlier messages) messages {
 	return slices.DeleteFunc(slices.Clone(m), func(entry message) bool { return slices.Contains(earlier, entry) })
@@ -84,6 +91,7 @@ type object map[string]any
 func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
 	if path == b.systemPath() {
 		err = b.access.ReadSystem(ctx, b.client, &res)
+		bmc.FillFromReleasedTexts(&res.Oem.KubeVirt.Report, res.Status.Conditions.texts())
 		return res, err
 	}
 	err = b.client.Get(ctx, path, &res)

@@ -65,7 +65,9 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 	preview := b.request
 	preview.OverwriteData = preview.OverwriteData || b.before.needsConsent(risk.DataOverwritten)
 	unchecked, err := b.dryRunBoot(ctx, preview)
-	if err != nil {
+	if errors.Is(err, errServerCannotSay) {
+		unchecked = "The server is too old to say whether it could check the image."
+	} else if err != nil {
 		return nil, err
 	}
 	b.isUnchecked = unchecked != ""

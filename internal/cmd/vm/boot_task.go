@@ -49,10 +49,10 @@ func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, 
 	return task, withFlags(err)
 }
 
-// serverCannotSay is the warning for a server that accepts an image in the same way whether or not it has read it.
-const serverCannotSay = "The server is too old to say whether it could check the image."
+// errServerCannotSay means that the server accepts an image in the same way whether or not it has read it.
+var errServerCannotSay = errors.New("the server does not say whether it has checked the image")
 
-// dryRunBoot returns a warning unless the image is known to have been checked.
+// dryRunBoot returns the server's warning, or errServerCannotSay, unless the image is known to have been checked.
 func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked string, err error) {
 	r.DryRun = true
 	var response resource
@@ -60,15 +60,14 @@ func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked str
 	if err != nil {
 		return "", withFlags(err)
 	}
-	if header.Get(bootimage.CheckedHeader) == "true" || bootimage.IsUpload(r.Image) { // newBootRequest has checked a file
+	checked := header.Get(bootimage.CheckedHeader)
+	if checked == "true" || bootimage.IsUpload(r.Image) { // newBootRequest has checked a file
 		return "", nil
 	}
-	for _, m := range response.Error.Messages {
-		if bootimage.IsUnchecked(m.Message) {
-			return m.Message, nil
-		}
+	if warnings := response.Error.Messages; checked == "false" && len(warnings) > 0 {
+		return warnings[len(warnings)-1].Message, nil // one about quorum may come before it
 	}
-	return serverCannotSay, nil
+	return "", errServerCannotSay
 }
 
 // startTask returns the path of the task's monitor.

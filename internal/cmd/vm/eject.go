@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -51,7 +49,7 @@ func (e *ejectOperation) run(ctx context.Context) error {
 	if e.inserted {
 		e.report("ejected")
 	}
-	if e.before.isBootPending() {
+	if e.before.Oem.KubeVirt.Has(risk.BootPending) {
 		return e.confirmCancellation(ctx)
 	}
 	if !e.inserted {
@@ -70,7 +68,7 @@ func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 	var after resource
 	err := e.poll(ctx, e.systemPath(), func(system resource) (bool, error) {
 		after = system
-		return !system.isBootPending(), nil
+		return !system.Oem.KubeVirt.Has(risk.BootPending), nil
 	})
 	if err != nil {
 		return fmt.Errorf("the boot of an image is still pending, as with a server that is older than this command; cancel it in the web UI or with `power off`: %w", err)
@@ -81,10 +79,6 @@ func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 	}
 	e.report("cancelled the pending boot")
 	return nil
-}
-
-func (r resource) isBootPending() bool {
-	return slices.ContainsFunc(r.Status.Conditions, func(c message) bool { return c.Message == bmc.BootPending })
 }
 
 func (b targetBMC) clearBootOverride(ctx context.Context) error {

@@ -241,7 +241,8 @@ func (s *testEnv) serveAsReleased(w http.ResponseWriter, r *http.Request) {
 	response := httptest.NewRecorder()
 	s.service.ServeHTTP(response, r)
 	w.WriteHeader(response.Code)
-	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`, `"UID"`, `"F"`).
+	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`, `"UID"`, `"F"`,
+		`"Activities"`, `"G"`).
 		WriteString(w, response.Body.String())
 }
 

@@ -84,7 +84,7 @@ func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string
 	}
 	unchecked, err = b.dryRunBoot(ctx, request)
 	// A conflict is about the state of the old VM, which may well be broken. The server has then not looked at the image.
-	if bmc.HasStatus(err, http.StatusConflict) || unchecked == serverCannotSay {
+	if bmc.HasStatus(err, http.StatusConflict) || errors.Is(err, errServerCannotSay) {
 		unchecked, err = checkURL(ctx, i, system.Oem.KubeVirt.NextFirmware)
 	}
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -66,7 +65,7 @@ func (r *resetOperation) run(ctx context.Context) error {
 func (r *resetOperation) wait(ctx context.Context) error {
 	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
 	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
-	replacesGuest := r.resetType != redfish.ResetOn || r.before.isShuttingDown()
+	replacesGuest := r.resetType != redfish.ResetOn || r.before.Oem.KubeVirt.Has(risk.ShuttingDown)
 	oldGuest := replacesGuest && r.before.PowerState == redfish.PowerOn
 	return r.poll(ctx, r.systemPath(), func(system resource) (bool, error) {
 		on := system.PowerState == redfish.PowerOn
@@ -82,10 +81,6 @@ func (r *resetOperation) wait(ctx context.Context) error {
 		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
 		return false, nil
 	})
-}
-
-func (r resource) isShuttingDown() bool {
-	return strings.Contains(r.Status.Conditions.appendTo(""), bmc.ShuttingDown)
 }
 
 // power is Unknown while the BMC has no connection to the cluster.

@@ -131,7 +131,7 @@ func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) 
 	for _, t := range trackers {
 		for _, r := range t.unaccepted {
 			t.agreed = append(t.agreed, string(r.ID))
-			t.warnings = append(t.warnings, r.Message)
+			t.noteShown(r.Message)
 		}
 	}
 	return nil
@@ -150,11 +150,22 @@ func (t *tracker) showRisks(risks []risk.Risk, c change) {
 	}
 }
 
+// noteShown keeps a warning from being printed again. A risk can come back as a condition, which includes the server's
+// resolution. Its ID would not do, because different warnings share one.
+func (t *tracker) noteShown(message string) {
+	t.warnings = append(t.warnings, message)
+	for _, r := range t.before.Oem.KubeVirt.Risks {
+		if r.Message == message {
+			t.warnings = append(t.warnings, r.String())
+		}
+	}
+}
+
 // warn prints a warning unless it has been printed, perhaps with another remedy.
 func (t *tracker) warn(message, remedy string) {
-	if slices.ContainsFunc(t.warnings, func(shown string) bool { return strings.HasPrefix(message, shown) }) {
+	if slices.Contains(t.warnings, message) {
 		return
 	}
-	t.warnings = append(t.warnings, message)
+	t.noteShown(message)
 	t.tell("warning: " + text.Printable(strings.TrimSpace(message+" "+remedy)))
 }

@@ -42,6 +42,15 @@ func PowerState(m *model.Machine, now time.Time) (redfish.PowerState, redfish.St
 
 func isRunning(m *model.Machine) bool { return m.VMI != nil && m.VMI.Phase == model.PhaseRunning }
 
+// isShuttingDown is false on a lost node, where a stop does not reach the guest.
+func isShuttingDown(m *model.Machine, power redfish.PowerState, now time.Time) bool {
+	if power != redfish.PowerOn || !m.NodeLostSince(now).IsZero() {
+		return false
+	}
+	isBeingDeleted := m.IsActive() && !m.VM.Deleted.IsZero()
+	return m.IsStopping() || isBeingDeleted
+}
+
 // stoppingStatus includes the start that waits for the shutdown.
 func stoppingStatus(m *model.Machine, now time.Time) redfish.Status {
 	status := shutdownStatus(redfish.StateEnabled)
@@ -94,7 +103,7 @@ func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
 }
 
 func shutdownStatus(state redfish.State) redfish.Status {
-	shutdown := newCondition(redfish.HealthOK, bmc.ShuttingDown, time.Time{})
+	shutdown := newCondition(redfish.HealthOK, bmc.ShuttingDownMessage, time.Time{})
 	return redfish.Status{State: state, Health: redfish.HealthOK, Conditions: []redfish.Condition{shutdown}}
 }
 

@@ -3,6 +3,7 @@ package render
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -12,13 +13,36 @@ import (
 
 // riskReport is the one home of the rules by which the commands and the web UI warn and ask for consent.
 func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Report {
+	next := m.NextBoot().Devices
 	return risk.Report{
 		Risks:           append([]risk.Risk{}, slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in))...),
+		Activities:      activities(m, power, in.Now),
 		NextFirmware:    m.NextFirmware(),
-		NextBoot:        describeDevices(m.NextBoot().Devices),
+		NextBoot:        describeDevices(next),
+		NextBootDisk:    leadingDisk(next),
 		BootsAfterImage: describeDevice(m.NextBootWithImage(m.Override().WithoutOverride()).Devices[0]),
 		ImageBoot:       imageBoot(m, in.Capabilities),
 	}
+}
+
+// activities never returns nil, by which clients recognize an earlier release.
+func activities(m *model.Machine, power redfish.PowerState, now time.Time) []risk.Activity {
+	list := []risk.Activity{}
+	if isShuttingDown(m, power, now) {
+		list = append(list, risk.ShuttingDown)
+	}
+	if m.BootAction().Is(model.ActionImporting) {
+		list = append(list, risk.BootPending)
+	}
+	return list
+}
+
+// leadingDisk returns the name of the first device, or "" unless that is a disk.
+func leadingDisk(devices model.BootDevices) string {
+	if len(devices) == 0 || devices[0].Kind != redfish.BootHdd {
+		return ""
+	}
+	return devices[0].Name
 }
 
 func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -25,6 +26,21 @@ func riskOf(s *redfish.System, id risk.ID) risk.Risk {
 		return risks[i]
 	}
 	return risk.Risk{}
+}
+
+// requireTextsAgreeWithReport checks that a released command, which reads texts, concludes the same as a current one.
+func requireTextsAgreeWithReport(t *testing.T, s *redfish.System) {
+	t.Helper()
+	var conditions []string
+	for _, c := range s.Status.Conditions {
+		conditions = append(conditions, c.Message)
+	}
+	report := s.KubeVirt.Report
+	fromTexts := risk.Report{NextBoot: report.NextBoot}
+	bmc.FillFromReleasedTexts(&fromTexts, conditions)
+	require.NotNil(t, report.Activities)
+	require.ElementsMatch(t, fromTexts.Activities, report.Activities)
+	require.Equal(t, fromTexts.NextBootDisk, report.NextBootDisk)
 }
 
 // The tests of the web UI take their lists from the schema.
@@ -85,6 +101,7 @@ func TestEveryBootOrderSaysWhatFollowsTheImage(t *testing.T) {
 				}
 			}
 			s := renderSystem(m, nil)
+			requireTextsAgreeWithReport(t, s)
 			require.Equal(t, want.boots, s.KubeVirt.Report.BootsAfterImage)
 			warning := riskOf(s, risk.BootsOtherDevice).String()
 			require.Contains(t, warning, want.warning)

@@ -53,7 +53,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
 	}
 	if action := m.BootAction(); action.Is(model.ActionImporting) {
-		add(newCondition(redfish.HealthOK, bmc.BootPending, action.Since))
+		add(newCondition(redfish.HealthOK, bmc.BootPendingMessage, action.Since))
 	}
 	add(powerCutConditions(m, in.Now)...)
 	add(bootConditions(m, in.Capabilities, in.Now)...)
