@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -69,7 +70,7 @@ func newBackend() *fakeBackend {
 			{Name: "empty", Namespace: "nowhere"}, {Name: "cp1.named-like-a-chassis", Namespace: "cp1"},
 		},
 		tasks: []redfish.Task{
-			{ID: "cp1.held.a1", System: "cp1.held", Name: "Reset On", State: redfish.TaskPending, Started: testTime, Message: "Waits for the end of the shutdown."},
+			{ID: "cp1.held.a1", System: "cp1.held", Name: "Reset On", Work: risk.Work{Action: risk.Start}, State: redfish.TaskPending, Started: testTime, Message: "Waits for the end of the shutdown."},
 			{ID: "cp1.held.a2", System: "cp1.held", Name: "Reset On", State: redfish.TaskCompleted, Started: testTime, Ended: testTime.Add(time.Minute)},
 			{ID: "cp1.held.a3", System: "cp1.held", Name: "Reset On", State: redfish.TaskCancelled, Started: testTime, Ended: testTime.Add(time.Minute), Message: "A later ForceOff replaced it."},
 			{ID: "cp2.node-0.b1", System: "cp2.node-0", Name: "Reset On", State: redfish.TaskException, Failed: true, Started: testTime, Ended: testTime.Add(time.Minute), Message: "The import failed."},

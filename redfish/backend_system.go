@@ -306,6 +306,8 @@ type Task struct {
 	Hindered bool
 	// UploadVolume is the DataVolume to which the client must upload its image, or "".
 	UploadVolume string
+	// Work says what the task does. Only this module's backend sets it.
+	Work risk.Work
 }
 
 // Over reports whether the task has ended.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 type taskService struct {
@@ -29,19 +31,20 @@ type taskBody struct {
 }
 
 type taskOem struct {
-	KubeVirt uploadBody `json:"KubeVirt"`
+	KubeVirt taskOemBody `json:"KubeVirt"`
 }
 
-type uploadBody struct {
+type taskOemBody struct {
 	ODataType string `json:"@odata.type"`
-	Volume    string `json:"UploadVolume"`
+	Volume    string `json:"UploadVolume,omitempty"`
+	risk.Work
 }
 
 func (t *Task) oem() *taskOem {
-	if t.UploadVolume == "" {
+	if t.UploadVolume == "" && t.Work.Action == "" {
 		return nil
 	}
-	return &taskOem{uploadBody{ODataType: oemType("Task"), Volume: t.UploadVolume}}
+	return &taskOem{taskOemBody{ODataType: oemType("Task"), Volume: t.UploadVolume, Work: t.Work}}
 }
 
 // taskProgress holds the volatile properties.

@@ -91,6 +91,8 @@
         <Property Name="Message" Type="Edm.String"/>
       </ComplexType>
       <ComplexType Name="Task" BaseType="Resource.OemObject">
+        <Property Name="Action" Type="Edm.String" Nullable="false"/>
+        <Property Name="Drive" Type="Edm.String" Nullable="false"/>
         <Property Name="UploadVolume" Type="Edm.String" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ManagerAccount" BaseType="Resource.OemObject">

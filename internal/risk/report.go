@@ -54,3 +54,11 @@ const (
 	ImageStarted    ImageBootState = "Started"
 	ImagePassedOver ImageBootState = "PassedOver"
 )
+
+// Work holds the properties of a task's Oem.KubeVirt that say what it does.
+type Work struct {
+	// Action is Start, Restart, Insert or BootImage.
+	Action Action `json:",omitempty"`
+	// Drive is the ID of the VirtualMedia into which an Insert imports.
+	Drive string `json:",omitempty"`
+}

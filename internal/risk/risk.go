@@ -49,7 +49,7 @@ const (
 	Stop    Action = "Stop"
 	Restart Action = "Restart"
 	Pause   Action = "Pause"
-	// Insert and Eject are about the virtual CD.
+	// The risks of Insert and Eject are about the virtual CD.
 	Insert    Action = "Insert"
 	Eject     Action = "Eject"
 	BootImage Action = "BootImage"

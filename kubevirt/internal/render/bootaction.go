@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -15,6 +16,7 @@ func bootActionTask(m *model.Machine, now time.Time) *redfish.Task {
 		return nil
 	}
 	t := &redfish.Task{ID: m.TaskID(a.ID), Name: "Boot image", State: redfish.TaskRunning, Started: a.Since}
+	t.Work.Action = risk.BootImage
 	switch a.State {
 	case model.ActionImporting:
 		return runningImport(m.Staged(), t, redfish.MediaCd, now)

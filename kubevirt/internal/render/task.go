@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -46,6 +47,7 @@ func startTask(m *model.Machine, now time.Time) *redfish.Task {
 		return nil
 	}
 	t := &redfish.Task{ID: m.TaskID(m.PendingStart.ID), Name: "Reset " + p.Reset, Started: p.Since, Ended: p.Ended, Message: p.Message}
+	t.Work.Action = startAction(redfish.ResetType(p.Reset))
 	switch p.State {
 	case record.StartWaiting:
 		t.State = redfish.TaskRunning
@@ -85,6 +87,7 @@ func mediaTask(m *model.Machine, device redfish.MediaID, now time.Time) *redfish
 		return nil
 	}
 	t := &redfish.Task{ID: m.TaskID(medium.ID), Name: "Insert " + string(device), Started: medium.Since, Ended: medium.Ended, Message: medium.Message}
+	t.Work = risk.Work{Action: risk.Insert, Drive: string(device)}
 	switch {
 	case medium.Is(model.MediaImporting):
 		return runningImport(m, t, device, now)
@@ -108,6 +111,7 @@ func deferredTask(m *model.Machine, device redfish.MediaID, now time.Time) *redf
 		return nil
 	}
 	t := &redfish.Task{ID: m.TaskID(medium.ID) + "import", Name: "Import " + string(device), Started: medium.Deferred}
+	t.Work = risk.Work{Action: risk.Insert, Drive: string(device)}
 	switch v := m.Volume(device); {
 	case importFailed(medium):
 		t.State, t.Failed, t.Ended, t.Message = redfish.TaskException, true, medium.Ended, medium.Message
@@ -153,4 +157,14 @@ func runningImport(m *model.Machine, t *redfish.Task, device redfish.MediaID, no
 		t.Message = "The image is being imported."
 	}
 	return t
+}
+
+// startAction returns what a pending start was requested as.
+func startAction(resetType redfish.ResetType) risk.Action {
+	switch resetType {
+	case redfish.ResetGracefulRestart, redfish.ResetForceRestart, redfish.ResetPowerCycle:
+		return risk.Restart
+	default:
+		return risk.Start
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -14,7 +15,8 @@ import (
 func TestTaskFollowsTheAnnotation(t *testing.T) {
 	m := modeltest.Machine(model.Halted, "pending")
 	require.Equal(t, &redfish.Task{
-		ID: "cp1.node-0.old", Name: "Reset On", State: redfish.TaskRunning, Started: modeltest.Noon, Message: "The power-on waits until the VM has shut down.",
+		Work: risk.Work{Action: risk.Start},
+		ID:   "cp1.node-0.old", Name: "Reset On", State: redfish.TaskRunning, Started: modeltest.Noon, Message: "The power-on waits until the VM has shut down.",
 	}, startTask(m, modeltest.Noon.Add(24*taskRetention)), "a waiting task never expires")
 	tests := map[record.StartState]struct {
 		state  redfish.TaskState
@@ -28,7 +30,8 @@ func TestTaskFollowsTheAnnotation(t *testing.T) {
 	for state, tc := range tests {
 		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, "reason", modeltest.Noon)
 		require.Equal(t, &redfish.Task{
-			ID: "cp1.node-0.old", Name: "Reset On", State: tc.state, Failed: tc.failed, Started: modeltest.Noon, Ended: modeltest.Noon, Message: "reason",
+			Work: risk.Work{Action: risk.Start},
+			ID:   "cp1.node-0.old", Name: "Reset On", State: tc.state, Failed: tc.failed, Started: modeltest.Noon, Ended: modeltest.Noon, Message: "reason",
 		}, startTask(m, modeltest.Noon.Add(taskRetention)), string(state))
 		require.Nil(t, startTask(m, modeltest.Noon.Add(taskRetention+1)), string(state))
 	}
@@ -88,4 +91,17 @@ func TestStalledTasksReportTheCause(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTaskSaysWhatItDoes(t *testing.T) {
+	m := modeltest.Machine(model.Halted, "pending")
+	for reset, want := range map[string]risk.Action{
+		"ForceOn": risk.Start, "PushPowerButton": risk.Start,
+		"GracefulRestart": risk.Restart, "ForceRestart": risk.Restart, "PowerCycle": risk.Restart,
+	} {
+		m.PendingStart.Reset = reset
+		require.Equal(t, risk.Work{Action: want}, startTask(m, modeltest.Noon).Work, reset)
+	}
+	importing := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("importing"))
+	require.Equal(t, risk.Work{Action: risk.Insert, Drive: "Cd"}, mediaTask(importing, redfish.MediaCd, modeltest.Noon).Work)
 }

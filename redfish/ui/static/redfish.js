@@ -40,7 +40,8 @@ import { currentSession, hasStatus, request } from './api.js';
  */
 /**
  * @typedef {{'@odata.id': string, Id: string, Name: string, TaskState: string, TaskStatus: Health, StartTime?: string,
- *   PercentComplete: number | null, Messages: Message[], TaskMonitor: string}} Task
+ *   PercentComplete: number | null, Messages: Message[], TaskMonitor: string,
+ *   Oem?: {KubeVirt: {Action?: 'BootImage' | 'Insert' | 'Restart' | 'Start', Drive?: string}}}} Task
  */
 /**
  * @typedef {{SecureBootEnable: boolean, SecureBootCurrentBoot: string,
@@ -74,20 +75,21 @@ export function groupOf({ Oem: { KubeVirt } }) {
 
 /** @param {Task} task */
 export function isBoot(task) {
-  return task.Name === 'Boot image';
+  return task.Oem?.KubeVirt.Action === 'BootImage';
 }
 
 /** A task is a pending start, an import, or the boot of an image. @param {Task} task */
 export function isStart(task) {
-  return task.Name.startsWith('Reset');
+  const action = task.Oem?.KubeVirt.Action;
+  return action === 'Start' || action === 'Restart';
 }
 
 /** Names a task as the page names its action. @param {Task} task */
 export function taskName(task) {
-  if (isBoot(task)) return 'Boot from ISO';
-  const [, subject] = task.Name.split(' ');
-  if (!isStart(task)) return `Image import (${subject})`;
-  return /Restart|PowerCycle/.test(subject) ? 'Restart' : 'Power on';
+  const { Action, Drive } = task.Oem?.KubeVirt ?? {};
+  if (!Action) return task.Name;
+  if (Action === 'Insert') return `Image import (${Drive})`;
+  return { BootImage: 'Boot from ISO', Restart: 'Restart', Start: 'Power on' }[Action];
 }
 
 /** @param {string} id */
