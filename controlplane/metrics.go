@@ -80,11 +80,11 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		out.set(healthyMetric, g.Count((*quorum.Member).Healthy), g.Namespace, g.Name)
 		out.set(quorumMetric, g.Quorum(), g.Namespace, g.Name)
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
-		reason, blocker := g.DrainBlocker()
-		out.set(blockedMetric, oneIf(blocker != ""), g.Namespace, g.Name, reason)
+		reason, blocker := g.CheckNodes()
+		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)
 		waiting := 0
 		for _, m := range g.Members {
-			waiting += oneIf(hosts.Cordoned(m.Host) && g.NodeBlocker(m.Host) != "")
+			waiting += oneIf(hosts.Cordoned(m.Host) && g.CheckNode(m.Host).Exists())
 		}
 		out.set(waitingMetric, waiting, g.Namespace, g.Name)
 	}

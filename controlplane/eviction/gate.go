@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 )
 
@@ -33,7 +34,9 @@ type Decision struct {
 	Group *quorum.Group
 	// Member is nil if the VMI no longer runs.
 	Member *quorum.Member
-	// Blocker is why the eviction is denied, or "".
+	// Problem is why the eviction is denied. It has no durations, so it stays the same while a drain waits.
+	Problem problem.Problem
+	// Blocker is the message for the drain, or "".
 	Blocker string
 	// Cordoned is true if the member's node is.
 	Cordoned bool
@@ -57,8 +60,12 @@ func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, 
 			return err
 		}
 		d, err = g.decide(ctx, liveMembers{g.Client, g.Live}, plane, vmi, admissions)
-		if err != nil || d.Member == nil || d.Blocker != "" || dryRun {
+		if err != nil {
 			return err
+		}
+		takesMemberDown := d.Member != nil && !d.Problem.Exists()
+		if dryRun || !takesMemberDown {
+			return nil
 		}
 		admissions[vmi] = g.Now()
 		return g.writeAdmissions(ctx, lease, admissions)
@@ -72,33 +79,51 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	if err != nil {
 		return Decision{}, err
 	}
-	drains := quorum.Drains{Hosts: objects.Hosts, Now: g.Now()}
-	d := Decision{Group: quorum.Observe(objects, drains.Now)}
+	now := g.Now()
+	d := Decision{Group: quorum.Observe(objects, now)}
 	// A member that has left etcd is always free to go, but its PDB does not know that.
-	runsVMI := func(m *quorum.Member) bool {
+	d.Member = d.Group.First(func(m *quorum.Member) bool {
 		return m.Instance == vmi && (m.MayVote() || m.Phase == v1alpha1.MemberLeaving)
-	}
-	if d.Member = d.Group.First(runsVMI); d.Member == nil {
+	})
+	if d.Member == nil {
 		return d, nil
 	}
-	var node corev1.Node // a drain's first eviction can arrive before its cordon is in the cache
+
+	// A drain's first eviction can arrive before its cordon is in the cache.
+	var node corev1.Node
 	if err := r.Get(ctx, client.ObjectKey{Name: d.Member.Host}, &node); client.IgnoreNotFound(err) != nil {
 		return Decision{}, fmt.Errorf("failed to read node: %w", err)
 	}
+	drains := quorum.Drains{Hosts: objects.Hosts}
 	drains.Hosts[d.Member.Host] = &node
-	if d.Cordoned = drains.Hosts.Cordoned(d.Member.Host); d.Cordoned {
-		if drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Hosts); err != nil {
+	d.Cordoned = drains.Hosts.Cordoned(d.Member.Host)
+	if d.Cordoned {
+		drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Hosts)
+		if err != nil {
 			return Decision{}, err
 		}
 	}
 	drains.Groups = append(drains.Groups, d.Group)
 	admissions.Mark(drains.Groups)
-	if d.Blocker = drains.Blocker(d.Group, d.Member); d.Blocker != "" && d.Cordoned {
-		if deadlock := drains.Deadlock(); deadlock != nil {
-			d.Blocker += "; " + deadlock.String()
-		}
+
+	d.Problem = drains.Check(d.Group, d.Member)
+	if d.Problem.Exists() {
+		d.Blocker = d.message(drains, now)
 	}
 	return d, nil
+}
+
+// message tells the drain also how long it has waited, and whether it waits in a circle.
+func (d Decision) message(drains quorum.Drains, now time.Time) string {
+	drains.Now = now
+	message := drains.Check(d.Group, d.Member).String()
+	if !d.Cordoned {
+		return message
+	}
+	if deadlock := drains.Deadlock(); deadlock != nil {
+		return message + "; " + deadlock.String()
+	}
+	return message
 }
 
 // Evict takes down a member that the caller has found free to go. A denial is a TooManyRequests error.
@@ -106,14 +131,15 @@ func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Grou
 	if !group.BudgetBlocks(m) {
 		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
 	}
-	switch d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false); {
-	case err != nil || d.Member == nil:
+	// The PDB would deny an eviction. The guard does not see our deletions, so this one needs an admission of its own.
+	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false)
+	if err != nil || d.Member == nil {
 		return err
-	case d.Blocker != "":
-		return apierrors.NewTooManyRequests(d.Blocker, 0)
-	default:
-		return g.DeletePod(ctx, m.Pod)
 	}
+	if d.Problem.Exists() {
+		return apierrors.NewTooManyRequests(d.Blocker, 0)
+	}
+	return g.DeletePod(ctx, m.Pod)
 }
 
 // DeletePod does what an eviction does after the PDB check. Call it only directly after [Gate.Admit].

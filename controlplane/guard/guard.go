@@ -21,6 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -66,13 +67,14 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	d, err := g.decide(ctx, r)
 	if err != nil {
 		g.recordFailure(r, err)
-		d.Blocker = "failed to evaluate the eviction; see the log of the kubevirt-redfish controller"
+		d.Problem = problem.New(problem.GuardFailed, "failed to evaluate the eviction", "see the log of the kubevirt-redfish controller")
+		d.Blocker = d.Problem.String()
 	}
 	if d.Member != nil && !r.dryRun {
 		g.record(d, request.UserInfo.Username)
 	}
 	switch {
-	case d.Blocker == "":
+	case !d.Problem.Exists():
 		return admission.Allowed("")
 	case r.isDeletion:
 		return deny("on a cordoned node, deleting a member's pod counts as an eviction: " + d.Blocker + "; try again, or see `kubevirt-redfish override`")
@@ -81,8 +83,7 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	}
 }
 
-// decide returns the zero decision for a pod that belongs to no guarded member, and for a deletion outside a drain. A member
-// that the cache shows as not running may have started since, so that is confirmed too.
+// decide returns the zero decision for a pod that belongs to no guarded member, and for a deletion outside a drain.
 func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
 	pod, err := g.runningPod(ctx, r.pod)
 	if pod == nil {
@@ -92,16 +93,25 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	if err != nil || plane.Name == "" {
 		return eviction.Decision{}, err
 	}
-	switch d, err := g.gate.Check(ctx, plane, vmiOf(pod)); {
-	case err != nil || !d.Group.Guarded && (d.Member == nil || d.Member.Override == nil):
+	cached, err := g.gate.Check(ctx, plane, vmiOf(pod))
+	if err != nil {
 		return eviction.Decision{}, err
-	case r.isDeletion && !g.isDraining(ctx, pod.Spec.NodeName):
-		return eviction.Decision{}, nil
-	case d.Blocker != "" && !r.isDeletion: // a deletion is not retried, and may directly follow a power-off that the cache lacks
-		return d, nil
-	default:
-		return g.confirm(ctx, r, d, pod)
 	}
+	// An override must also get a member past the PDB of a control plane that is not guarded.
+	hasOverride := cached.Member != nil && cached.Member.Override != nil
+	if !cached.Group.Guarded && !hasOverride {
+		return eviction.Decision{}, nil
+	}
+	if r.isDeletion && !g.isDraining(ctx, pod.Spec.NodeName) {
+		return eviction.Decision{}, nil
+	}
+	// A drain retries an eviction, so the cache is enough to deny one. A deletion is not retried, and may directly follow a
+	// power-off that the cache lacks.
+	if cached.Problem.Exists() && !r.isDeletion {
+		return cached, nil
+	}
+	// This includes a member that the cache shows as not running, because it may have started since.
+	return g.confirm(ctx, r, cached, pod)
 }
 
 // runningPod returns nil unless the pod has a controller, is on a node and has not begun to end.
@@ -115,7 +125,9 @@ func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.P
 	if err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
-	if metav1.GetControllerOfNoCopy(pod) == nil || pod.Spec.NodeName == "" || pod.DeletionTimestamp != nil || quorum.Finished(pod) {
+	mayHaveGuest := metav1.GetControllerOfNoCopy(pod) != nil && pod.Spec.NodeName != ""
+	isEnding := pod.DeletionTimestamp != nil || quorum.Finished(pod)
+	if !mayHaveGuest || isEnding {
 		return nil, nil
 	}
 	return pod, nil
@@ -149,26 +161,33 @@ func (g *guard) isDraining(ctx context.Context, host string) bool {
 	return hosts.Cordoned(host) && hosts.Ready(host)
 }
 
-// confirm repeats a decision on live objects. During a drain it also deletes a pod that only its PDB would keep; the API
-// server then accepts the eviction. Without a cordon it deletes nothing, because callers are not authenticated.
+// confirm repeats a decision on live objects, and carries it out if only the PDB is in the way.
 func (g *guard) confirm(ctx context.Context, r removal, cached eviction.Decision, pod *corev1.Pod) (eviction.Decision, error) {
 	d, err := g.admit(ctx, cached.Group, vmiOf(pod), r.dryRun)
-	if err != nil && g.isOverridden(ctx, cached.Group, pod) { // an administrator must be able to get a node back from a failing guard
+	if err != nil {
+		if !g.isOverridden(ctx, cached.Group, pod) {
+			return d, err
+		}
+		// An administrator must be able to get a node back from a failing guard.
 		g.recordFailure(r, err)
-		d, err = cached, nil
+		d = cached
 	}
-	if err != nil || r.dryRun || r.isDeletion || d.Member == nil || d.Blocker != "" || !d.Cordoned {
-		return d, err
+	isRealEviction := !r.dryRun && !r.isDeletion
+	isAdmitted := d.Member != nil && !d.Problem.Exists()
+	if isRealEviction && isAdmitted && bypassesPDB(d) {
+		// The API server asks no PDB about a pod that is terminating.
+		return d, g.gate.DeletePod(ctx, pod)
 	}
-	if bypassesPDB(d) {
-		err = g.gate.DeletePod(ctx, pod)
-	}
-	return d, err
+	return d, nil
 }
 
-// bypassesPDB is false where the controller may not delete pods. The PDB then has the last word.
 func bypassesPDB(d eviction.Decision) bool {
-	return !d.Group.OutOfScope && (d.Member.Override != nil || d.Group.BudgetBlocks(d.Member))
+	// Callers are not authenticated, so only a cordon shows that an administrator wants the pod gone. Outside its
+	// namespaces, the controller may not delete pods.
+	if !d.Cordoned || d.Group.OutOfScope {
+		return false
+	}
+	return d.Member.Override != nil || d.Group.BudgetBlocks(d.Member)
 }
 
 func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, dryRun bool) (eviction.Decision, error) {
@@ -192,7 +211,7 @@ func (g *guard) recordFailure(r removal, err error) {
 
 func (g *guard) record(d eviction.Decision, user string) {
 	outcome, reason := "allowed", d.Blocker
-	if d.Blocker != "" {
+	if d.Problem.Exists() {
 		outcome = "refused"
 	} else if d.Group.Overridden(d.Member) {
 		outcome, reason = "overridden", d.Member.Override.String()+"; evicted by "+user+" although "+d.Group.Blocker(d.Member)

@@ -73,7 +73,7 @@ func TestMemberIsNotRestartedWithoutEvidenceThatItComesBack(t *testing.T) {
 		edit(o)
 		for _, g := range observeEveryWay(t, o, interceptor.Funcs{}) {
 			require.Contains(t, g.Blocker(g.Members[0]), want)
-			require.Regexp(t, "kubevirt-redfish override host-0 --control-plane "+prod.String()+"|restart the VM yourself", g.Blocker(g.Members[0]))
+			require.Regexp(t, "label its VM|restore the disk|restart the VM yourself", g.Blocker(g.Members[0]))
 			require.Empty(t, g.Blocker(g.Members[1]), want)
 		}
 	}

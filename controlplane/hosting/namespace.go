@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -53,11 +54,21 @@ func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *
 
 // limitToRecorded makes m no healthier than the controller, which sees more, last found it.
 func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.MemberStatus) {
-	switch {
-	case recorded == nil && m.Healthy() && g.Target != nil && !quorum.VerdictOf(m.VM).NotConnected:
-		m.Phase, m.Since, m.Problem = v1alpha1.MemberUnknown, time.Time{}, "the age of the last target cluster health check is unknown"
-	case recorded == nil || recorded.Phase == m.Phase:
-	case m.Healthy() || recorded.Phase == v1alpha1.MemberLost:
-		m.Phase, m.Since, m.Problem = recorded.Phase, time.Time{}, recorded.Message
+	if recorded == nil {
+		isConnected := g.Target != nil && !quorum.VerdictOf(m.VM).NotConnected
+		if m.Healthy() && isConnected {
+			setPhase(m, v1alpha1.MemberUnknown, problem.FromText("the age of the last target cluster health check is unknown"))
+		}
+		return
 	}
+	mayBeWorse := m.Healthy() || recorded.Phase == v1alpha1.MemberLost
+	if recorded.Phase != m.Phase && mayBeWorse {
+		setPhase(m, recorded.Phase, problem.FromText(recorded.Message))
+	}
+}
+
+func setPhase(m *quorum.Member, phase v1alpha1.MemberPhase, p problem.Problem) {
+	m.Phase = phase
+	m.Since = time.Time{}
+	m.SetProblem(p)
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -20,42 +21,55 @@ type Cluster struct {
 	Others Others
 }
 
-// Check returns the reasons why the nodes cannot be drained together now, if any. It assumes that members which share a
-// node are evicted in turn, as by a HostMaintenance, the guard or a PDB. With allowDowntime, control planes that have a
-// single member or no quorum to lose do not block.
+// Check returns the messages of [Cluster.Blockers].
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
+	return problem.Messages(c.Blockers(hosts, allowDowntime))
+}
+
+// Blockers returns why the nodes cannot be drained together now. It assumes that members which share a node are evicted
+// in turn, as by a HostMaintenance, the guard or a PDB. With allowDowntime, control planes that have a single member or no
+// quorum to lose do not block.
+func (c *Cluster) Blockers(hosts []string, allowDowntime bool) (all []problem.Problem) {
 	for _, host := range hosts {
-		switch holder := c.otherOperator(host); {
-		case c.Hosts[host] == nil:
-			reasons = append(reasons, "node "+host+" not found")
-		case !c.Hosts.Ready(host):
-			reasons = append(reasons, host+" is not ready, so its pods cannot terminate; "+c.Hosts.FreeMembers(host))
-		case holder != "":
-			reasons = append(reasons, holder+" is working on "+host+"; wait until it has finished")
+		if p := c.checkNode(host); p.Exists() {
+			all = append(all, p)
 		}
 	}
 	for _, g := range c.Groups {
-		if reason := cmp.Or(groupBlocker(g, hosts, allowDowntime), overriddenBlocker(g, hosts)); reason != "" {
-			reasons = append(reasons, "in namespace "+g.Namespace+", "+reason)
+		if p := cmp.Or(checkGroup(g, hosts, allowDowntime), checkOverridden(g, hosts)); p.Exists() {
+			all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 		}
 	}
-	return reasons
+	return all
 }
 
-// groupBlocker returns why a control plane cannot spare the nodes. It asks about one node only, because members on two
-// would be down at once.
-func groupBlocker(g *quorum.Group, hosts []string, allowDowntime bool) (reason string) {
-	var first *quorum.Member
-	for _, m := range g.Members {
-		switch {
-		case !m.MayVote() || m.Override.IsUnconditional() || !slices.Contains(hosts, m.Host):
-		case first == nil:
-			first, reason = m, cmp.Or(withDowntime(g, allowDowntime).NodeBlocker(m.Host), shutDownBlocker(g, m))
-		case first.Host != m.Host:
-			return fmt.Sprintf("%s and %s of %s would be down at once: drain their nodes one at a time", first.Name, m.Name, g.Name)
-		}
+func (c *Cluster) checkNode(host string) problem.Problem {
+	if c.Hosts[host] == nil {
+		return problem.New(problem.NodeNotFound, "node "+host+" not found", "")
 	}
-	return reason
+	if !c.Hosts.Ready(host) {
+		return problem.New(problem.NodeNotReady, host+" is not ready, so its pods cannot terminate", c.Hosts.FreeMembers(host))
+	}
+	if holder := c.otherOperator(host); holder != "" {
+		return problem.New(problem.NodeBusy, holder+" is working on "+host, "wait until it has finished")
+	}
+	return problem.None
+}
+
+// checkGroup returns why a control plane cannot spare the nodes.
+func checkGroup(g *quorum.Group, hosts []string, allowDowntime bool) problem.Problem {
+	isAffected := func(m *quorum.Member) bool {
+		return m.MayVote() && !m.Override.IsUnconditional() && slices.Contains(hosts, m.Host)
+	}
+	first := g.First(isAffected)
+	if first == nil {
+		return problem.None
+	}
+	if second := g.First(func(m *quorum.Member) bool { return isAffected(m) && m.Host != first.Host }); second != nil {
+		detail := fmt.Sprintf("%s and %s of %s would be down at once", first.Name, second.Name, g.Name)
+		return problem.New(problem.SeveralNodes, detail, "drain their nodes one at a time")
+	}
+	return cmp.Or(withDowntime(g, allowDowntime).CheckNode(first.Host), checkShutDown(g, first))
 }
 
 func withDowntime(g *quorum.Group, allowDowntime bool) *quorum.Group {
@@ -64,35 +78,40 @@ func withDowntime(g *quorum.Group, allowDowntime bool) *quorum.Group {
 	return &waived
 }
 
-// memberBlocker returns why a member cannot be evicted now, or "". It leaves the other control planes on the node to
-// [Cluster.Check] before the drain, and to the guard during it.
-func (c *Cluster) memberBlocker(g *quorum.Group, m *quorum.Member, allowDowntime bool) string {
-	return cmp.Or(quorum.Drains{Hosts: c.Hosts}.Blocker(withDowntime(g, allowDowntime), m), overriddenBlocker(g, []string{m.Host}), shutDownBlocker(g, m))
+// checkMember returns why a member cannot be evicted now. It leaves the other control planes on the node to
+// [Cluster.Blockers] before the drain, and to the guard during it.
+func (c *Cluster) checkMember(g *quorum.Group, m *quorum.Member, allowDowntime bool) problem.Problem {
+	own := quorum.Drains{Hosts: c.Hosts}.Check(withDowntime(g, allowDowntime), m)
+	return cmp.Or(own, checkOverridden(g, []string{m.Host}), checkShutDown(g, m))
 }
 
 // needsShutDown reports whether the guard would deny an eviction that a maintenance with allowDowntime permits.
 func needsShutDown(g *quorum.Group, m *quorum.Member) bool {
-	return m.Override == nil && g.Blocker(m) != ""
+	return m.Override == nil && g.CheckRestart(m).Exists()
 }
 
-// shutDownBlocker returns a reason if the controller would have to delete a VMI where it may not.
-func shutDownBlocker(g *quorum.Group, m *quorum.Member) string {
-	if !g.OutOfScope || !needsShutDown(g, m) || g.NodeBlocker(m.Host) == "" {
-		return ""
+// checkShutDown finds a problem if the controller would have to delete a VMI where it may not.
+func checkShutDown(g *quorum.Group, m *quorum.Member) problem.Problem {
+	if !g.OutOfScope || !needsShutDown(g, m) || !g.CheckNode(m.Host).Exists() {
+		return problem.None
 	}
-	return "member " + m.Name + " of " + g.Name + " cannot be shut down, because the controller is limited to other namespaces; power it off"
+	detail := "member " + m.Name + " of " + g.Name + " cannot be shut down, because the controller is limited to other namespaces"
+	return problem.New(problem.ShutdownOutOfScope, detail, "power it off")
 }
 
-// overriddenBlocker returns what blocks a member on the nodes in spite of its override, or "". A maintenance drains until
-// the node is empty, so it would evict such a member again and again.
-func overriddenBlocker(g *quorum.Group, hosts []string) string {
-	m := g.First(func(m *quorum.Member) bool {
-		return m.Override != nil && m.MayVote() && slices.Contains(hosts, m.Host) && nodedrain.IgnoresDrains(m.Pod)
-	})
-	if m == nil {
-		return ""
+// checkOverridden returns what blocks a member on the nodes in spite of its override. A maintenance drains until the node
+// is empty, so it would evict such a member again and again.
+func checkOverridden(g *quorum.Group, hosts []string) problem.Problem {
+	for _, m := range g.Members {
+		isOverridden := m.Override != nil && m.MayVote() && slices.Contains(hosts, m.Host)
+		if !isOverridden {
+			continue
+		}
+		if p := nodedrain.CheckTolerations(m.Pod); p.Exists() {
+			return p.Prefixed("member " + m.Name + " of " + g.Name + " ")
+		}
 	}
-	return "member " + m.Name + " of " + g.Name + " " + nodedrain.IgnoresDrainsProblem
+	return problem.None
 }
 
 // Warnings returns what could make maintenance of these nodes slow or risky. A sound cluster has none, so that they are read.
@@ -107,7 +126,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, holder+" is working on "+name)
 		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
 		case !c.Hosts.Ready(name):
-			all = append(all, name+" is not ready; "+c.Hosts.FreeMembers(name))
+			all = append(all, c.describeNotReady(name))
 		case c.Hosts.OutOfService(name):
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
 		case nodedrain.IsEvacuating(c.Hosts[name]):
@@ -117,6 +136,14 @@ func (c *Cluster) Warnings(hosts []string) []string {
 		}
 	}
 	return slices.Concat(all, c.describeOutOfScope(), c.risksOn(hosts))
+}
+
+// describeNotReady has no remedy if a member is on the node, because that member's problem has it.
+func (c *Cluster) describeNotReady(host string) string {
+	if slices.ContainsFunc(c.Groups, func(g *quorum.Group) bool { return len(g.On(host)) > 0 }) {
+		return host + " is not ready"
+	}
+	return host + " is not ready; " + c.Hosts.FreeMembers(host)
 }
 
 // describeOutOfScope also names control planes that have no member on any node, because nothing creates their VMs.

@@ -186,5 +186,5 @@ func TestOverriddenMemberThatToleratesACordonIsRefusedBeforeTheCordon(t *testing
 	s := stateAt(v1alpha1.HostChecking)
 	m := s.Groups[0].Members[0]
 	m.Override, m.Pod.Spec.Tolerations = &quorum.Override{}, []corev1.Toleration{{Operator: "Exists"}}
-	require.Regexp(t, "cannot be drained yet: .* tolerates a cordon .* power it off", s.decide().reason)
+	require.Regexp(t, "cannot be drained yet: .* tolerates a cordon .* remove that toleration", s.decide().reason)
 }

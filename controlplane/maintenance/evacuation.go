@@ -40,5 +40,5 @@ func isDueToLeave(drains quorum.Drains, g *quorum.Group, m *quorum.Member) bool 
 		return !isDrainBlocked(drains, m.Host)
 	}
 	// KubeVirt answers its drain taint with live migrations only.
-	return g.Guarded && nodedrain.MustEvacuate(drains.Hosts[m.Host], m.Pod) && drains.Blocker(g, m) == ""
+	return g.Guarded && nodedrain.MustEvacuate(drains.Hosts[m.Host], m.Pod) && !drains.Check(g, m).Exists()
 }

@@ -155,5 +155,5 @@ func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []str
 
 // isDrainBlocked reports whether a guarded control plane keeps a member on the node.
 func isDrainBlocked(drains quorum.Drains, host string) bool {
-	return slices.ContainsFunc(drains.Groups, func(g *quorum.Group) bool { return g.Guarded && g.NodeBlocker(host) != "" })
+	return slices.ContainsFunc(drains.Groups, func(g *quorum.Group) bool { return g.Guarded && g.CheckNode(host).Exists() })
 }

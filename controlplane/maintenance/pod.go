@@ -121,8 +121,11 @@ func (s *state) memberOf(pod *corev1.Pod) (*quorum.Group, *quorum.Member) {
 
 func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) decision {
 	name := g.Namespace + "/" + m.Name
-	if reason := cmp.Or(s.memberBlocker(g, m, s.Spec.AllowDowntime), s.blocked[pod.UID]); reason != "" {
-		return decision{reason: name + " is waiting: " + reason}
+	if blocker := s.checkMember(g, m, s.Spec.AllowDowntime); blocker.Exists() {
+		return decision{reason: name + " is waiting: " + blocker.String()}
+	}
+	if denial := s.blocked[pod.UID]; denial != "" {
+		return decision{reason: name + " is waiting: " + denial}
 	}
 	if needsShutDown(g, m) {
 		return decision{verb: shutDown, member: m, reason: name + " is shut down, taking its control plane offline"}

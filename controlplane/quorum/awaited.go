@@ -141,13 +141,3 @@ func (h Hosts) WithDisksOf(m *Member) string {
 	}
 	return names[0]
 }
-
-// explainLocalDisks says which node an unschedulable member is tied to. The scheduler does not, while that is cordoned.
-func (o *Objects) explainLocalDisks(m *Member) {
-	if m.Problem != problemNoNode {
-		return
-	}
-	if host := o.Hosts.WithDisksOf(m); host != "" {
-		m.Problem += "; its disks are on " + host + ", so bring that node back into service, or replace the member before you retire it"
-	}
-}

@@ -6,34 +6,47 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
-// block is why a member may not go now. It either waits for a member, or has a text that ends with a remedy.
-type block struct {
+// blocker is why a member may not be taken down now. A nil blocker means that it may.
+type blocker struct {
 	group *Group
 	// reason is one of the condition [v1alpha1.Drainable].
-	reason  string
+	reason string
+	// awaited is the member to wait for. If it is nil, problem is set instead.
 	awaited *Member
-	text    string
+	problem problem.Problem
 }
 
-// at returns the message with its durations at now, or "" if b is nil.
-func (b *block) at(now time.Time) string {
-	switch {
-	case b == nil:
-		return ""
-	case b.awaited != nil:
-		return (&Refusal{b.group, b.awaited}).At(now)
-	default:
-		return b.text
+// explain returns the cause, detail and remedy. A zero now omits durations, so that the text is stable.
+func (b *blocker) explain(now time.Time) problem.Problem {
+	if b == nil {
+		return problem.None
 	}
+	if b.awaited != nil {
+		return b.group.Explain(b.awaited, now)
+	}
+	return b.problem
 }
 
 // isLasting is false if b only waits for a member that is on its way back.
-func (b *block) isLasting() bool { return b != nil && b.reason != v1alpha1.ReasonMemberRestarting }
+func (b *blocker) isLasting() bool { return b != nil && b.reason != v1alpha1.ReasonMemberRestarting }
 
-func (g *Group) waitFor(m *Member) *block {
-	b := &block{group: g, awaited: m, reason: v1alpha1.ReasonMemberUnavailable}
+// blockedBy returns nil if there is no problem.
+func (g *Group) blockedBy(reason string, p problem.Problem) *blocker {
+	if !p.Exists() {
+		return nil
+	}
+	return &blocker{group: g, reason: reason, problem: p}
+}
+
+// waitFor returns nil if m is nil.
+func (g *Group) waitFor(m *Member) *blocker {
+	if m == nil {
+		return nil
+	}
+	b := &blocker{group: g, awaited: m, reason: v1alpha1.ReasonMemberUnavailable}
 	switch {
 	case m.Phase == v1alpha1.MemberInstalling && !m.Evicting:
 		b.reason = v1alpha1.ReasonMemberInstalling
@@ -45,100 +58,174 @@ func (g *Group) waitFor(m *Member) *block {
 	return b
 }
 
-// Blocker returns why the member may not be restarted now, or "". It is the decision that rollouts and drains share:
-// the quorum rule, whether the member would come back, and whether its PDBs can ever allow it.
-func (g *Group) Blocker(m *Member) string { return g.restartBlock(m).at(time.Time{}) }
+// CheckRestart returns why the member may not be restarted now. It is the decision that rollouts and drains share.
+func (g *Group) CheckRestart(m *Member) problem.Problem {
+	return g.restartBlocker(m).explain(time.Time{})
+}
 
-func (g *Group) restartBlock(m *Member) *block {
-	switch refusal := g.Refusal(m); {
-	case !m.MayVote():
+func (g *Group) restartBlocker(m *Member) *blocker {
+	// Its etcd is down already, so quorum loses nothing.
+	if !m.MayVote() {
 		return nil
-	case refusal == nil:
-		return cmp.Or(g.hindranceBlock(m), g.budgetBlock())
-	case refusal.isWaived(): // downtime is allowed, so the PDBs are bypassed
-		return g.hindranceBlock(m)
-	case refusal.Cause != nil:
-		return g.waitFor(refusal.Cause)
+	}
+	b := g.phaseBlocker(m)
+	if b == nil {
+		return cmp.Or(g.nextStartBlocker(m), g.pdbBlocker())
+	}
+	// Whoever allows downtime also bypasses the PDBs, but still expects the member to come back.
+	if g.acceptsDowntime(b) {
+		return g.nextStartBlocker(m)
+	}
+	return b
+}
+
+// phaseBlocker is the quorum rule for the members.
+//
+// A failed check does not prove that etcd is down; it may be just the guest agent. So any running member may go only
+// while all others are healthy, with the exceptions in [Group.tolerates].
+func (g *Group) phaseBlocker(m *Member) *blocker {
+	if !m.MayVote() {
+		return nil
+	}
+	// An installation would be cut short, and the PDB counts a migrating member twice.
+	if m.Phase == v1alpha1.MemberInstalling || m.Phase == v1alpha1.MemberMigrating {
+		return g.waitFor(m)
+	}
+	// A failed installation must not block its node for ever.
+	if !g.Redundant() && m.Phase != v1alpha1.MemberStalled {
+		return g.noMemberToSpare()
+	}
+	return g.waitFor(g.First(func(other *Member) bool { return other != m && !g.tolerates(m, other) }))
+}
+
+// tolerates reports whether the state of other lets m be taken down.
+func (g *Group) tolerates(m, other *Member) bool {
+	if other.Phase == v1alpha1.MemberLeaving {
+		return true
+	}
+	// An update in the target cluster does not protect a member that is certainly down, because it may be waiting for
+	// just that one.
+	mayBeUpdated := other.Updating != "" && !m.isCertainlyDown()
+	if other.Evicting || mayBeUpdated {
+		return false
+	}
+	switch other.Phase {
+	case v1alpha1.MemberHealthy:
+		return true
+	case v1alpha1.MemberUnhealthy:
+		// Otherwise two unhealthy members of five would block each other's repair.
+		healthyHoldQuorum := g.Count((*Member).Healthy) >= g.Quorum()
+		return m.Phase == v1alpha1.MemberUnhealthy && healthyHoldQuorum
+	case v1alpha1.MemberStalled:
+		return m.Phase == v1alpha1.MemberStalled && !other.Failing
+	case v1alpha1.MemberOff, v1alpha1.MemberMissing:
+		// A quorum of stalled members may be a working cluster without guest agents.
+		mayHaveQuorum := g.Count((*Member).MayVote) >= g.Quorum()
+		return m.Phase == v1alpha1.MemberStalled && !mayHaveQuorum
 	default:
-		return &block{group: g, reason: v1alpha1.ReasonDowntimeNotAllowed, text: refusal.String()}
+		return false
 	}
 }
 
-func (g *Group) hindranceBlock(m *Member) *block {
-	if m.Hindrance == "" {
+func (g *Group) noMemberToSpare() *blocker {
+	return g.blockedBy(v1alpha1.ReasonDowntimeNotAllowed, problem.New(problem.NoMemberToSpare,
+		g.Name+" has no member to spare and would go down", "set allowDowntime in its spec or in a HostMaintenance"))
+}
+
+// acceptsDowntime reports whether AllowDowntime lifts b, a result of [Group.phaseBlocker].
+func (g *Group) acceptsDowntime(b *blocker) bool {
+	if !g.AllowDowntime {
+		return false
+	}
+	if b.problem.Cause == problem.NoMemberToSpare {
+		return true
+	}
+	// With so many members powered off, there is no quorum left to protect.
+	isOn := func(m *Member) bool { return m.Phase != v1alpha1.MemberOff && m.Phase != v1alpha1.MemberMissing }
+	return !isOn(b.awaited) && g.Count(isOn) < g.Quorum()
+}
+
+func (g *Group) nextStartBlocker(m *Member) *blocker {
+	p := m.RestartProblem()
+	if !p.Exists() {
 		return nil
 	}
-	return &block{group: g, reason: v1alpha1.ReasonMemberCannotRestart, text: "member " + m.Name + " of " + g.Name + " cannot be restarted: " + m.Hindrance}
+	return g.blockedBy(v1alpha1.ReasonMemberCannotRestart, p.Prefixed(g.nameOf(m)+" cannot be restarted: "))
 }
 
-func (g *Group) budgetBlock() *block {
-	if g.Obstacle == "" {
+// tolerationBlocker applies if evicting the member would not get it off a cordoned node.
+func (g *Group) tolerationBlocker(m *Member) *blocker {
+	p := nodedrain.CheckTolerations(m.Pod)
+	if !p.Exists() || m.Override != nil || !m.MayVote() {
 		return nil
 	}
-	return &block{group: g, reason: v1alpha1.ReasonDisruptionBudget, text: g.Obstacle}
+	return g.blockedBy(v1alpha1.ReasonMemberCannotRestart, p.Prefixed(g.nameOf(m)+" "))
 }
 
-// tolerationBlock applies if evicting the member would not get it off a cordoned node.
-func (g *Group) tolerationBlock(m *Member) *block {
-	if m.Override != nil || !m.MayVote() || !nodedrain.IgnoresDrains(m.Pod) {
-		return nil
-	}
-	return &block{group: g, reason: v1alpha1.ReasonMemberCannotRestart, text: "member " + m.Name + " of " + g.Name + " " + nodedrain.IgnoresDrainsProblem}
-}
-
-// evictionBlock is restartBlock with the member's override applied.
-func (g *Group) evictionBlock(m *Member) *block {
+// evictionBlocker is [Group.restartBlocker] with the member's override applied.
+func (g *Group) evictionBlocker(m *Member) *blocker {
 	if m.Override == nil {
-		return g.restartBlock(m)
+		return g.restartBlocker(m)
 	}
-	away := g.First(func(other *Member) bool { return other != m && other.isInTransit() })
-	if m.Override.OneAtATime && m.MayVote() && away != nil {
-		return g.waitFor(away)
+	if m.Override.IsUnconditional() || !m.MayVote() {
+		return nil
 	}
-	return nil
+	// An override for all nodes gives up on members that have failed, but not on one that the last drain has evicted.
+	return g.waitFor(g.First(func(other *Member) bool { return other != m && other.isInTransit() }))
 }
 
-// drainBlock returns why a drain could not evict the member now, as far as its own control plane decides that.
-func (g *Group) drainBlock(m *Member) *block { return cmp.Or(g.evictionBlock(m), g.tolerationBlock(m)) }
+// drainBlocker returns why a drain could not evict the member now, as far as its own control plane decides that.
+func (g *Group) drainBlocker(m *Member) *blocker {
+	return cmp.Or(g.evictionBlocker(m), g.tolerationBlocker(m))
+}
 
-// nodeBlock returns why the control plane keeps a drain of the node from finishing. Members that share the node go in
-// turn, so waiting for one that is free to go does not count.
-func (g *Group) nodeBlock(host string) *block {
+// CheckNode returns why the control plane would keep a drain of the node from finishing.
+func (g *Group) CheckNode(host string) problem.Problem {
+	return g.nodeBlocker(host).explain(time.Time{})
+}
+
+func (g *Group) nodeBlocker(host string) *blocker {
 	for _, m := range g.On(host) {
-		b := g.drainBlock(m)
-		if b != nil && b.awaited != nil && b.awaited.Host == host && g.drainBlock(b.awaited) == nil {
-			b = nil
-			if m.Override == nil {
-				b = cmp.Or(g.hindranceBlock(m), g.tolerationBlock(m))
-			}
-		}
-		if b != nil {
+		if b := g.blockerInItsTurn(m); b != nil {
 			return b
 		}
 	}
 	return nil
 }
 
-// NodeBlocker returns why the control plane would keep a drain of the node from finishing, or "".
-func (g *Group) NodeBlocker(host string) string { return g.nodeBlock(host).at(time.Time{}) }
+// blockerInItsTurn is [Group.drainBlocker] without the wait for a member on the same node that is free to go, because the
+// drain evicts that one first.
+func (g *Group) blockerInItsTurn(m *Member) *blocker {
+	b := g.drainBlocker(m)
+	waitsOnSameNode := b != nil && b.awaited != nil && b.awaited.Host == m.Host
+	if !waitsOnSameNode || g.drainBlocker(b.awaited) != nil {
+		return b
+	}
+	if m.Override != nil {
+		return nil
+	}
+	return cmp.Or(g.nextStartBlocker(m), g.tolerationBlocker(m))
+}
 
-// DrainBlocker is [Group.NodeBlocker] for all its nodes, with the reason of the condition [v1alpha1.Drainable]. It
-// prefers a cause that does not end by itself. The message is empty if no drain would wait.
-func (g *Group) DrainBlocker() (reason, message string) {
-	var first *block
+// CheckNodes is [Group.CheckNode] for all its nodes, with the reason of the condition [v1alpha1.Drainable]. It prefers a
+// cause that does not end by itself.
+func (g *Group) CheckNodes() (reason string, p problem.Problem) {
+	var first *blocker
 	for _, m := range g.Members {
-		if b := g.nodeBlock(m.Host); first == nil || b.isLasting() && !first.isLasting() {
-			first = b
+		b := g.nodeBlocker(m.Host)
+		if b.isLasting() {
+			return b.reason, b.explain(time.Time{})
 		}
+		first = cmp.Or(first, b)
 	}
 	if first == nil {
-		return v1alpha1.ReasonNoMemberBlocked, ""
+		return v1alpha1.ReasonNoMemberBlocked, problem.None
 	}
-	return first.reason, first.at(time.Time{})
+	return first.reason, first.explain(time.Time{})
 }
 
 // DisruptionAllowed reports whether a member is healthy, and none would block a drain.
 func (g *Group) DisruptionAllowed() bool {
-	_, blocker := g.DrainBlocker()
-	return blocker == "" && g.First((*Member).Healthy) != nil
+	_, p := g.CheckNodes()
+	return !p.Exists() && g.First((*Member).Healthy) != nil
 }

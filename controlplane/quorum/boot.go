@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -38,12 +39,15 @@ func (m *Member) triesNetworkOnce() bool {
 	return isOneTimeBoot && bootSequence(&m.VMI.Spec).OneTimeTarget().Kind == bootorder.Network
 }
 
-// bootDoubt explains Disc, with a remedy.
-func (m *Member) bootDoubt() string {
+// bootDoubt explains Disc.
+func (m *Member) bootDoubt() problem.Problem {
+	detail := "may be running from the inserted ISO"
+	remedy := "after the installation, run `kubevirt-redfish connect` or eject the ISO"
 	if m.triesNetworkOnce() {
-		return "may have booted from the network; after the installation, run `kubevirt-redfish connect` or restart the VM"
+		detail = "may have booted from the network"
+		remedy = "after the installation, run `kubevirt-redfish connect` or restart the VM"
 	}
-	return "may be running from the inserted ISO; after the installation, run `kubevirt-redfish connect` or eject the ISO"
+	return problem.New(problem.InstallerMayBeRunning, detail, remedy)
 }
 
 // bootSequence returns what the firmware tries with a spec, which may be nil.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.
@@ -18,33 +19,39 @@ type Drains struct {
 	Now time.Time
 }
 
-// Blocker returns why the member may not be evicted now, or "".
+// Check returns why the member may not be evicted now.
 //
 // A cordoned node loses no member while any member on it is blocked. So a drain that cannot finish degrades no other
 // control plane, and drains take turns: an eviction makes others wait only for a node that waits for nobody, and can never
 // close a cycle.
-func (d Drains) Blocker(g *Group, m *Member) string {
+func (d Drains) Check(g *Group, m *Member) problem.Problem {
+	// Outside a drain, only the member's own control plane matters.
 	if !d.Hosts.Cordoned(m.Host) {
-		return g.evictionBlock(m).at(d.Now)
+		return g.evictionBlocker(m).explain(d.Now)
 	}
-	if b := g.drainBlock(m); b != nil || !m.MayVote() {
-		return b.at(d.Now)
+	if !m.MayVote() {
+		return problem.None
 	}
-	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m) // that may be what others wait for
-	if b := d.nodeBlock(m.Host); b != nil && !m.Override.IsUnconditional() && !mayRecoverElsewhere {
-		return "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + b.at(d.Now)
+	if b := g.drainBlocker(m); b != nil {
+		return b.explain(d.Now)
 	}
-	return d.latecomerBlocker(m)
+	// The recovery of this member may be what the others wait for.
+	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m)
+	mayGoOutOfTurn := m.Override.IsUnconditional() || mayRecoverElsewhere
+	if b := d.nodeBlocker(m.Host); b != nil && !mayGoOutOfTurn {
+		return b.explain(d.Now).Prefixed("the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", ")
+	}
+	return d.checkLatecomers(m)
 }
 
-// nodeBlock returns what keeps the node's drain from finishing, preferably a lasting cause. Nothing would stop the
+// nodeBlocker returns what keeps the node's drain from finishing, preferably a lasting cause. Nothing would stop the
 // evictions of a control plane that has neither the guard nor a PDB.
-func (d Drains) nodeBlock(host string) (first *block) {
+func (d Drains) nodeBlocker(host string) (first *blocker) {
 	for _, g := range d.Groups {
 		if !g.Guarded && len(g.Budgets) == 0 {
 			continue
 		}
-		b := g.nodeBlock(host)
+		b := g.nodeBlocker(host)
 		if b.isLasting() {
 			return b
 		}
@@ -54,30 +61,32 @@ func (d Drains) nodeBlock(host string) (first *block) {
 }
 
 // IsStuck reports whether the node's drain waits for something other than a member that is on its way back.
-func (d Drains) IsStuck(host string) bool { return d.nodeBlock(host).isLasting() }
+func (d Drains) IsStuck(host string) bool { return d.nodeBlocker(host).isLasting() }
 
-// latecomerBlocker keeps a drain from finishing before a member that the controller has let start on the node is gone
+// checkLatecomers keeps a drain from finishing before a member that the controller has let start on the node is gone
 // again. The drain may have listed the pods before that. An override lifts this too, because a tenant can forge the mark.
-func (d Drains) latecomerBlocker(m *Member) string {
+func (d Drains) checkLatecomers(m *Member) problem.Problem {
 	if nodedrain.IsLatecomer(m.Pod) {
-		return ""
+		return problem.None
 	}
 	for _, g := range d.Groups {
 		for _, other := range g.On(m.Host) {
 			if other.MayVote() && other.Override == nil && nodedrain.IsLatecomer(other.Pod) {
-				return "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first; " +
-					"wait until the controller has evicted it, or run the drain again"
+				detail := "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first"
+				return problem.New(problem.StartedDuringDrain, detail, "wait until the controller has evicted it")
 			}
 		}
 	}
-	return ""
+	return problem.None
 }
 
-// waitsOf returns the blocks of the node's members that only a change on another node can lift.
-func (d Drains) waitsOf(host string) (all []*block) {
+// waitsOf returns the blockers of the node's members that only a change on another node can lift.
+func (d Drains) waitsOf(host string) (all []*blocker) {
 	for _, g := range d.Groups {
 		for _, m := range g.On(host) {
-			if b := g.evictionBlock(m); g.Guarded && b != nil && b.awaited != nil && b.awaited.Host != host {
+			b := g.evictionBlocker(m)
+			waitsForAnotherNode := b != nil && b.awaited != nil && b.awaited.Host != host
+			if g.Guarded && waitsForAnotherNode {
 				all = append(all, b)
 			}
 		}

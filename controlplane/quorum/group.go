@@ -2,10 +2,10 @@ package quorum
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
@@ -29,9 +29,10 @@ type Group struct {
 	Budgets []string
 	// Budgeted is true if one of them lets only one member go at a time, which it does without the guard.
 	Budgeted bool
-	// Obstacle is why those PDBs block every eviction, or "".
+	// Obstacle is the message that says why those PDBs block every eviction, or "".
 	Obstacle string
 
+	pdbProblem problem.Problem
 	// until is when something other than a member's phase expires, or the zero time.
 	until time.Time
 	// observedAt is the time that was passed to [Observe].
@@ -119,16 +120,17 @@ func (g *Group) tally() record.Tally {
 	return record.Tally{
 		Members:     g.Size(),
 		Voting:      g.Count((*Member).votes),
-		Unknown:     g.Count(func(m *Member) bool { return m.countedPhase() == record.MemberUnknown }),
+		Unknown:     g.Count(func(m *Member) bool { return m.CountedPhase() == record.MemberUnknown }),
 		Starting:    g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberStarting }),
 		Stabilizing: g.Count((*Member).Stabilizing),
 		Established: installed >= g.Quorum(),
 	}
 }
 
-func (m *Member) votes() bool { return m.countedPhase().Votes() }
+func (m *Member) votes() bool { return m.CountedPhase().Votes() }
 
-func (m *Member) countedPhase() record.MemberPhase {
+// CountedPhase returns the phase by which the member counts towards quorum.
+func (m *Member) CountedPhase() record.MemberPhase {
 	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown})
 }
 
@@ -145,27 +147,4 @@ func (g *Group) Until() time.Time {
 		at = sooner(at, m.Until)
 	}
 	return at
-}
-
-// Describe returns text such as "member b of prod is starting (for 40s): guest agent not connected". A zero now omits
-// the duration.
-func (g *Group) Describe(m *Member, now time.Time) string {
-	text := "member " + m.Name + " of " + g.Name + " is "
-	switch {
-	case m.Evicting:
-		return text + "being evicted"
-	case m.Healthy() && m.Updating != "":
-		return text + "healthy, but " + m.Updating
-	case m.Phase == v1alpha1.MemberUnknown:
-		text += "in an unknown state"
-	default:
-		text += strings.ToLower(string(m.Phase))
-	}
-	if !m.Since.IsZero() && now.After(m.Since) {
-		text += " (for " + now.Sub(m.Since).Round(time.Second).String() + ")"
-	}
-	if m.Problem != "" {
-		text += ": " + m.Problem
-	}
-	return text
 }

@@ -4,6 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // targetCheck is the target cluster's part in telling whether a guest hangs.
@@ -19,7 +20,7 @@ const (
 
 func checkOf(verdict *Verdict, instance types.UID) targetCheck {
 	switch {
-	case verdict.Problem == "":
+	case !verdict.problem().Exists():
 		return targetReportsUp
 	case verdict.findsFault(instance) && !verdict.Inconclusive:
 		return targetReportsDown
@@ -28,10 +29,15 @@ func checkOf(verdict *Verdict, instance types.UID) targetCheck {
 	}
 }
 
+// failsGuestCheck reports whether a guest that is not paused, and runs on its own data, does not respond.
+func (m *Member) failsGuestCheck() bool {
+	return m.Cause() == problem.AgentDisconnected || m.Cause() == problem.ProbeFailing
+}
+
 // setHungSince measures on the controller's clock. A probe that has passed since then starts the time again, also if no
 // controller saw that.
 func (g *Group) setHungSince(m *Member) {
-	if m.Phase != v1alpha1.MemberUnhealthy || !m.failsGuestCheck || m.targetCheck == targetReportsUp {
+	if m.Phase != v1alpha1.MemberUnhealthy || !m.failsGuestCheck() || m.targetCheck == targetReportsUp {
 		return
 	}
 	m.HungSince = g.observedAt

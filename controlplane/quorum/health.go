@@ -7,11 +7,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // outOfScope is the cause of what is unknown about a control plane with [Objects.OutOfScope].
 const outOfScope = "the controller is limited to other namespaces"
+
+const addNamespace = "add this one to the chart value managedNamespaces"
 
 // pausedByIOError is a reason of a VMI's Paused condition.
 const pausedByIOError = "PausedIOError"
@@ -21,42 +24,57 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	if g.Target == nil {
 		return nil
 	}
-	switch verdict := VerdictOf(m.VM); {
-	case verdict.NotConnected:
+	verdict := VerdictOf(m.VM)
+	if verdict.NotConnected {
 		return nil
-	case o.OutOfScope:
-		return &Verdict{Instance: m.Instance, Unknown: true, Problem: "its target cluster is not checked: " + outOfScope}
-	case !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire):
-		return &Verdict{Instance: m.Instance, Unknown: true, Problem: problemOldCheck}
-	case verdict.Instance != m.Instance: // with a verdict about an earlier VMI, the member is starting
-		return &Verdict{Unknown: verdict.Version == 0, Problem: problemNoCheck}
-	default:
-		return &verdict
 	}
+	if o.OutOfScope {
+		p := problem.New(problem.TargetOutOfScope, "its target cluster is not checked: "+outOfScope, addNamespace)
+		return &Verdict{Instance: m.Instance, Unknown: true, Parts: p}
+	}
+	if o.haveVerdictsExpired(now) {
+		p := problem.New(problem.TargetCheckExpired, "the last target cluster health check is too old", "check that the controller runs and can update the VMs")
+		return &Verdict{Instance: m.Instance, Unknown: true, Parts: p}
+	}
+	if verdict.Instance != m.Instance {
+		// With a verdict about an earlier VMI, the member is starting and not unknown.
+		p := problem.New(problem.TargetNotChecked, "waiting for the first target cluster health check", justWait)
+		return &Verdict{Unknown: verdict.Version == 0, Parts: p}
+	}
+	return &verdict
 }
 
-// checkHealth sets a running member's Ready if all checks pass, or Problem to the first failure.
+func (o *Objects) haveVerdictsExpired(now time.Time) bool {
+	return !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire)
+}
+
+// checkHealth sets a running member's Ready if all checks pass, or else the problem that the first one finds.
 func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
+	isConnected := verdict != nil
 	m.Agent = condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected).Status == corev1.ConditionTrue
-	m.Agentless = !m.Agent && (m.Agentless || verdict != nil && m.expectsNoAgent(t, now))
-	m.checkBoot(verdict != nil)
-	m.Ready, m.Problem = m.checkGuest(m.Agentless && verdict != nil)
-	m.failsGuestCheck = m.Problem == problemNoAgent || m.Problem == problemProbe
-	if verdict == nil {
+	becomesAgentless := isConnected && m.expectsNoAgent(t, now)
+	m.Agentless = !m.Agent && (m.Agentless || becomesAgentless)
+	m.checkBoot(isConnected)
+
+	since, guestProblem := m.checkGuest(m.Agentless && isConnected)
+	m.Ready = since
+	m.SetProblem(guestProblem)
+	if !isConnected {
 		return
 	}
 	m.targetCheck = checkOf(verdict, m.Instance)
 	m.Updating = text.Excerpt(verdict.Updating)
 	m.Failing = verdict.findsFault(m.Instance)
-	switch {
-	case m.Problem != "":
-	case verdict.Problem != "":
-		m.Ready = time.Time{}
-		m.Problem = text.Excerpt(verdict.Problem)
-		m.Unknown = verdict.Unknown || verdict.Inconclusive
-	default:
-		m.Ready = later(m.Ready, verdict.Since)
+	// A guest that does not respond explains whatever the target cluster reports.
+	if guestProblem.Exists() {
+		return
 	}
+	if p := verdict.problem(); p.Exists() {
+		m.fail(p)
+		m.Unknown = verdict.Unknown || verdict.Inconclusive
+		return
+	}
+	m.Ready = later(m.Ready, verdict.Since)
 }
 
 // checkMigration sets Failing if a migrating member is known not to work, and Unknown if that is in doubt. verdict may be nil.
@@ -73,23 +91,29 @@ func (m *Member) expectsNoAgent(t Timing, now time.Time) bool {
 }
 
 // checkGuest returns since when the checks of the hosting cluster pass, or the first failure.
-func (m *Member) checkGuest(agentless bool) (since time.Time, problem string) {
-	agent, probe := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected), readiness(m.Pod)
-	paused := condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused)
-	switch p := m.VMI.Spec.ReadinessProbe; {
-	case paused.Status == corev1.ConditionTrue && paused.Reason == pausedByIOError:
-		return time.Time{}, problemIOError
-	case paused.Status == corev1.ConditionTrue:
-		return time.Time{}, problemPaused
-	case !m.Agent && !agentless:
-		return time.Time{}, problemNoAgent
-	case agentless && m.Pod != nil && p != nil && (p.GuestAgentPing != nil || p.Exec != nil): // these can never pass
-		return m.Started, ""
-	case probe.Status != corev1.ConditionTrue:
-		return time.Time{}, problemProbe
-	default: // virt-handler sets only LastProbeTime on the agent condition
-		return slices.MaxFunc([]time.Time{m.Started, agent.LastProbeTime.Time, probe.LastTransitionTime.Time}, time.Time.Compare), ""
+func (m *Member) checkGuest(agentless bool) (time.Time, problem.Problem) {
+	if paused := condition(m.VMI, kubevirtv1.VirtualMachineInstancePaused); paused.Status == corev1.ConditionTrue {
+		if paused.Reason == pausedByIOError {
+			return time.Time{}, problem.New(problem.IOError, "the VM is paused after an I/O error", "repair its storage, after which KubeVirt resumes it")
+		}
+		return time.Time{}, problem.New(problem.Paused, "the VM is paused", "unpause it")
 	}
+	if !m.Agent && !agentless {
+		return time.Time{}, problem.New(problem.AgentDisconnected, "guest agent not connected", "")
+	}
+	// Such a probe can never pass without an agent, so its failure says nothing.
+	probe := m.VMI.Spec.ReadinessProbe
+	probeNeedsAgent := probe != nil && (probe.GuestAgentPing != nil || probe.Exec != nil)
+	if agentless && probeNeedsAgent && m.Pod != nil {
+		return m.Started, problem.None
+	}
+	ready := readiness(m.Pod)
+	if ready.Status != corev1.ConditionTrue {
+		return time.Time{}, problem.New(problem.ProbeFailing, "readiness probe is failing", "")
+	}
+	// virt-handler sets only LastProbeTime on this condition.
+	agentSince := condition(m.VMI, kubevirtv1.VirtualMachineInstanceAgentConnected).LastProbeTime.Time
+	return later(m.Started, later(agentSince, ready.LastTransitionTime.Time)), problem.None
 }
 
 // unverified returns why the members' health says nothing about etcd, or "".

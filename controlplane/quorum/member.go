@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -28,7 +28,7 @@ type Member struct {
 	Host     string
 	// Started is when the guest started and Ready when it began to pass all checks. Each is zero until then.
 	Started, Ready time.Time
-	// Problem is the failing check, or why the member is not running. A remedy may follow after a semicolon.
+	// Problem is the message of [Member.HealthProblem].
 	Problem string
 	// Agent is true while the guest agent is connected.
 	Agent bool
@@ -43,7 +43,7 @@ type Member struct {
 	Disc bool
 	// Evidence says what its disks may hold, and whether they are the ones that it ran on. [Observe] sets it.
 	Evidence *member.Evidence
-	// Hindrance is why a restart would not restore the member, or "".
+	// Hindrance is the message of [Member.RestartProblem].
 	Hindrance string
 	// Failing is true if the target cluster reports a problem with this VMI, or it is not ready during a migration.
 	// Unknown is true if the only problem is that the target cluster cannot be queried, or its answer is inconclusive.
@@ -67,20 +67,34 @@ type Member struct {
 	// Since is when the phase began and Until when it expires. Each is zero if unknown.
 	Since, Until time.Time
 
+	healthProblem, restartProblem problem.Problem
 	// inTransit is true if the member is on its way back, although its phase alone does not say so.
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
-	// isPinned is true if the member is unschedulable, and its volumes rule out some nodes.
-	isPinned bool
-	// lacksDisk is true if it is down and cannot come back with its data.
-	lacksDisk bool
-	// failsGuestCheck is true if a guest that is not paused has lost its agent, or fails its readiness probe.
-	failsGuestCheck bool
 	// targetCheck is what the target cluster says about this VMI.
 	targetCheck targetCheck
 	// volumeAffinity is nil unless one of its disks has a node affinity, as far as that could be read.
 	volumeAffinity *volumeAffinity
+}
+
+// HealthProblem returns the failing check, or why the member is not running.
+func (m *Member) HealthProblem() problem.Problem { return orText(m.healthProblem, m.Problem) }
+
+// RestartProblem returns why a running member is not known to come back from a restart with its data.
+func (m *Member) RestartProblem() problem.Problem { return orText(m.restartProblem, m.Hindrance) }
+
+// SetProblem sets the health problem and its message. It leaves the phase as it is.
+func (m *Member) SetProblem(p problem.Problem) {
+	m.healthProblem = p
+	m.Problem = p.String()
+}
+
+// fail records that a running member has failed a check, whatever the checks before it have found.
+func (m *Member) fail(p problem.Problem) {
+	m.Ready = time.Time{}
+	m.Unknown = false
+	m.SetProblem(p)
 }
 
 // Timing holds the durations of [v1alpha1.Health].
@@ -102,10 +116,10 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	switch {
 	case m.Installer:
 		m.Installed = false
-		m.Problem = "booted from CD or network"
+		m.SetProblem(problem.New(problem.InstallerRunning, "booted from CD or network", ""))
 		m.setInstallPhase(t, now)
 	case m.mayRunDisc(t):
-		m.Problem = cmp.Or(m.Problem, m.bootDoubt())
+		m.SetProblem(cmp.Or(m.HealthProblem(), m.bootDoubt()))
 		m.setInstallPhase(t, now)
 	case ready && !now.Before(stable):
 		m.Phase = v1alpha1.MemberHealthy
@@ -115,7 +129,7 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	case ready:
 		m.Phase = v1alpha1.MemberStarting
 		m.Since = m.Ready
-		m.Problem = "waiting for the " + t.Stabilization.String() + " stabilization period"
+		m.SetProblem(problem.New(problem.Stabilizing, "waiting for the "+t.Stabilization.String()+" stabilization period", ""))
 		if !m.Installed {
 			m.setInstallPhase(t, now)
 		}
@@ -166,56 +180,19 @@ func (m *Member) installerBoot() record.Installation {
 	return record.Installation{}
 }
 
-const restoreRemedy = "check its etcd and confirm the disk as the Progressing condition describes, or replace the member"
-
-// checkDisks keeps a member that runs without its data, or with old data, from counting towards quorum. Its guest agent cannot tell.
-func (m *Member) checkDisks() {
-	remedy := "restore the disk, replace the member, or confirm the disk as the Progressing condition describes"
-	if m.Evidence.Replacing {
-		remedy = "run `kubevirt-redfish replace` again to finish its replacement"
-	}
-	for i := range m.Evidence.Disks {
-		if d := &m.Evidence.Disks[i]; d.Fault == member.Replaced {
-			m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String()+"; "+remedy, false
-			return
-		}
-	}
-	if d := m.Evidence.RestoredDisk(); d != nil {
-		m.Ready, m.Problem, m.Unknown = time.Time{}, "its "+d.String()+"; "+restoreRemedy, false
-	}
-}
-
-// explainDisks shows a problem that does not change the phase, unless the member has another.
-func (m *Member) explainDisks() {
-	d := m.Evidence.Faulty()
-	m.lacksDisk = d != nil && !m.MayVote() && !m.Evidence.Replacing
-	switch { // KubeVirt reports a missing claim as a lack of nodes
-	case !m.Unschedulable:
-	case d != nil && d.Fault != member.Replaced:
-		m.Unschedulable, m.Problem = false, "its "+d.String()
-	case claimNotFound.MatchString(m.SchedulerMessage()): // a new disk or a medium
-		m.Unschedulable, m.Problem = false, text.Excerpt(m.SchedulerMessage())
-	}
-	switch {
-	case m.Problem != "", m.Evidence.Replacing:
-	case d == nil && !m.Evidence.NeedsVM && m.Evidence.RestoredDisk() != nil: // this matters only once it runs
-	case m.Evidence.Token != "":
-		m.Problem = "it waits for its VM or disks, or for a confirmation; see the Progressing condition"
-	case d != nil:
-		m.Problem = "its " + d.String()
-	}
-}
-
 // setInstallPhase gives each new VMI time to start, even after the install timeout. A guest without an agent may be a
 // working member, and the next one must not go down before it is back.
 func (m *Member) setInstallPhase(t Timing, now time.Time) {
 	m.InstallingSince = cmp.Or(m.InstallingSince, m.Started)
 	end := later(m.InstallingSince.Add(t.Install), m.Started.Add(min(t.Start, t.Install)))
-	if now.Before(end) {
-		m.Phase, m.Since, m.Until = v1alpha1.MemberInstalling, m.InstallingSince, end
-	} else {
-		m.Phase, m.Since = v1alpha1.MemberStalled, end
+	if !now.Before(end) {
+		m.Phase = v1alpha1.MemberStalled
+		m.Since = end
+		return
 	}
+	m.Phase = v1alpha1.MemberInstalling
+	m.Since = m.InstallingSince
+	m.Until = end
 }
 
 // Healthy reports whether the phase is Healthy.
@@ -259,9 +236,3 @@ func sooner(a, b time.Time) time.Time {
 	}
 	return b
 }
-
-// Deprecated: Use [Member.UpdatePhase].
-func (m *Member) Judge(t Timing, now time.Time) { m.UpdatePhase(t, now) }
-
-// Deprecated: Use [Member.SchedulerMessage].
-func (m *Member) SchedulerSays() string { return m.SchedulerMessage() }

@@ -2,20 +2,17 @@ package quorum
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -63,30 +60,16 @@ func Observe(o *Objects, now time.Time) *Group {
 		m.isStranger = o.Plane != nil && vmpolicy.IndexOf(o.Plane, m.Name) < 0
 		o.observeMember(m)
 	}
+	// The rest needs the nodes and the disks of all members.
 	g.until = o.assessDisks(g, timing.Stabilization, now)
 	for _, m := range g.Members {
 		o.restoreStatus(m)
-		if m.Phase == "" {
-			m.checkHealth(o.currentVerdict(g, m, now), timing, now)
-			m.checkDisks()
-		}
-		if m.Phase == v1alpha1.MemberMigrating {
-			m.checkMigration(o.currentVerdict(g, m, now))
-		}
-		m.UpdatePhase(timing, now)
-		m.Evidence.SetInstalled(m.Installed)
-		m.explainDisks()
-		if o.hasLeftEtcd(m) {
-			m.Phase, m.Problem = v1alpha1.MemberLeaving, ""
-		}
-	}
-	for _, m := range g.Members {
-		m.Hindrance = o.hindrance(g, m)
-		g.setHungSince(m)
 		o.setVolumeAffinity(m)
-		o.explainLocalDisks(m)
-		o.setInTransit(g, m, timing.Start, now)
-		if m.Override = g.overrideOn(o.Hosts[m.Host], now); m.Override != nil {
+		o.setHealth(g, m, timing)
+		m.restartProblem = o.checkNextStart(g, m)
+		m.Hindrance = m.restartProblem.String()
+		m.Override = g.overrideOn(o.Hosts[m.Host], now)
+		if m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
 		}
 	}
@@ -95,10 +78,34 @@ func Observe(o *Objects, now time.Time) *Group {
 	return g
 }
 
+// setHealth completes the member's phase and health problem. A later step knows more, so its problem replaces an earlier one.
+func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
+	now := g.observedAt
+	verdict := o.currentVerdict(g, m, now)
+	switch {
+	case m.Phase == "":
+		m.checkHealth(verdict, timing, now)
+		o.checkDisks(m)
+	case m.Phase == v1alpha1.MemberMigrating:
+		m.checkMigration(verdict)
+	case m.Unschedulable:
+		m.SetProblem(o.placementProblem(g, m))
+	}
+	m.UpdatePhase(timing, now)
+	m.Evidence.SetInstalled(m.Installed)
+	o.explainDisks(m)
+	if o.hasLeftEtcd(m) {
+		m.Phase = v1alpha1.MemberLeaving
+		m.SetProblem(problem.None)
+	}
+	g.setHungSince(m)
+	o.setInTransit(g, m, timing.Start, now)
+}
+
 // setInTransit gives any guest the start timeout to become healthy, also one whose phase cannot show that it is starting.
 func (o *Objects) setInTransit(g *Group, m *Member, startTimeout time.Duration, now time.Time) {
 	if m.Phase == v1alpha1.MemberPending {
-		m.inTransit = m.Problem == "" || o.Hosts.Awaited(g, m)
+		m.inTransit = !m.healthProblem.Exists() || o.Hosts.Awaited(g, m)
 		m.Until = sooner(m.Until, o.Hosts.nextRebootDeadline(g, m))
 		return
 	}
@@ -111,7 +118,9 @@ func (o *Objects) setInTransit(g *Group, m *Member, startTimeout time.Duration, 
 // healthConfig returns spec.health or, if unmanaged, the defaults overridden by VM annotations.
 func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 	if o.Plane != nil {
-		g.Managed, g.Guarded, g.AllowDowntime = true, true, o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
+		g.Managed = true
+		g.Guarded = true
+		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}
 	health := v1alpha1.Health{StartTimeout: "10m", InstallTimeout: "1h"}
@@ -148,8 +157,10 @@ func (o *Objects) collectMembers(g *Group) {
 	for i := range o.Instances {
 		named(o.Instances[i].Name).VMI = &o.Instances[i]
 	}
-	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool { // like the PDB, count a foreign VM with the label only while it runs
-		return o.Plane != nil && m.VMI == nil && !Declared(o.Plane, m.Name) && !o.Controls(m)
+	// Like the PDB, count a foreign VM with the label only while it runs.
+	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool {
+		isForeign := o.Plane != nil && !Declared(o.Plane, m.Name) && !o.Controls(m)
+		return isForeign && m.VMI == nil
 	})
 	slices.SortFunc(g.Members, func(a, b *Member) int { return cmp.Compare(a.Name, b.Name) })
 }
@@ -171,9 +182,10 @@ func (o *Objects) memberObjects(m *Member) *member.Objects {
 // restoreStatus loads persisted state. Unmanaged VMs count as installed, which protects them best.
 func (o *Objects) restoreStatus(m *Member) {
 	previous := &m.Evidence.Previous
-	m.Installed, m.Agentless = m.Evidence.Installed || o.Plane == nil, previous.Agentless
-	m.WasHealthy = previous.Instance == m.Instance &&
-		(previous.Phase == v1alpha1.MemberHealthy || previous.Phase == v1alpha1.MemberUnhealthy || previous.Phase == v1alpha1.MemberUnknown)
+	m.Installed = m.Evidence.Installed || o.Plane == nil
+	m.Agentless = previous.Agentless
+	pastItsStart := []v1alpha1.MemberPhase{v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown}
+	m.WasHealthy = previous.Instance == m.Instance && slices.Contains(pastItsStart, previous.Phase)
 	if previous.InstallingSince != nil {
 		m.InstallingSince = previous.InstallingSince.Time
 	}
@@ -204,35 +216,4 @@ func (o *Objects) hasLeftEtcd(m *Member) bool {
 	}
 	generation := VerdictOf(m.VM).Left
 	return m.VM.Annotations[markers.LeftEtcd] == "true" || generation != 0 && generation == o.Plane.Generation
-}
-
-// checkPDBs sets g.Budgets, g.Budgeted and g.Obstacle.
-func (o *Objects) checkPDBs(g *Group) {
-	for i := range o.Budgets {
-		b := &o.Budgets[i]
-		selector, err := metav1.LabelSelectorAsSelector(b.Spec.Selector)
-		if err != nil || g.First(func(m *Member) bool { return selector.Matches(launcherLabels(g, m)) }) == nil {
-			continue
-		}
-		g.Budgets = append(g.Budgets, b.Name)
-		have, want := b.Spec.MinAvailable, vmpolicy.MinAvailable(len(g.Members))
-		if have == nil || have.Type == intstr.String || have.IntValue() > want {
-			g.Obstacle = fmt.Sprintf("PodDisruptionBudget %s can never be met: set minAvailable to the integer %d", b.Name, want)
-		}
-		isCounted := func(m *Member) bool { // without a probe, a pod is ready long before its etcd
-			return m.Pod == nil || selector.Matches(labels.Set(m.Pod.Labels)) && m.VMI.Spec.ReadinessProbe != nil
-		}
-		g.Budgeted = g.Budgeted || have != nil && have.IntValue() >= want && g.countLabeled(isCounted) == len(g.Members)
-	}
-	slices.Sort(g.Budgets)
-	if len(g.Budgets) > 1 {
-		g.Obstacle = fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails; keep only one", strings.Join(g.Budgets, " and "), g.Name)
-	}
-}
-
-func launcherLabels(g *Group, m *Member) labels.Set {
-	if m.Pod != nil {
-		return m.Pod.Labels
-	}
-	return vmpolicy.LauncherLabels(g.Name)
 }

@@ -87,7 +87,7 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"the agent has flapped": {"starting (for 40s): waiting for the 1m0s stabilization period", []edit{func(o *quorum.Objects) { o.Instances[0].Status.Conditions[0].LastProbeTime = recently }}},
 		"the probe has flapped": {"starting (for 40s): waiting for the 1m0s stabilization period", []edit{func(o *quorum.Objects) { o.Launchers[0].Status.Conditions[0].LastTransitionTime = recently }}},
 		"pod of another VMI":    {"starting (for 5m0s): readiness probe is failing", []edit{func(o *quorum.Objects) { o.Instances[0].UID = "next" }}},
-		"paused": {"starting (for 5m0s): the VM is paused", []edit{func(o *quorum.Objects) {
+		"paused": {"starting (for 5m0s): the VM is paused; unpause it", []edit{func(o *quorum.Objects) {
 			o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})
 		}}},
 		"never healthy":                        {"installing (for 5m0s): guest agent not connected", []edit{fresh, noAgent}},
@@ -128,10 +128,10 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"no VM":                              {"missing: it waits for its VM or disks, or for a confirmation; see the Progressing condition", []edit{ended, func(o *quorum.Objects) { o.Machines = o.Machines[1:] }}},
 		"node not ready":                     {"lost: its node host-0 is not ready; " + quorum.Hosts{}.FreeMembers("host-0"), []edit{func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions[0].Status = "Unknown" }}},
 		"a good verdict":                     {"healthy (for 4m0s)", []edit{verdict("cp1-prod-0-instance", "")}},
-		"verdict for a previous VMI":         {"starting (for 5m0s): waiting for the first target cluster health check", []edit{verdict("earlier", "")}},
+		"verdict for a previous VMI":         {"starting (for 5m0s): waiting for the first target cluster health check; wait until it is healthy", []edit{verdict("earlier", "")}},
 		"verdict with control codes":         {"starting (for 5m0s): a [2J b", []edit{verdict("cp1-prod-0-instance", `a\u001b[2J\nb`)}},
 		"target cannot be queried":           {"in an unknown state: 401", []edit{verdict("cp1-prod-0-instance", "401", `,"unknown":true`)}},
-		"expired verdict":                    {"in an unknown state: the last target cluster health check is too old", []edit{verdict("cp1-prod-0-instance", ""), func(o *quorum.Objects) { o.VerdictsExpire = now }}},
+		"expired verdict":                    {"in an unknown state: the last target cluster health check is too old; check that the controller runs and can update the VMs", []edit{verdict("cp1-prod-0-instance", ""), func(o *quorum.Objects) { o.VerdictsExpire = now }}},
 		"Secret not created yet":             {"healthy (for 4m0s)", []edit{fresh, verdict("earlier", "no Secret", `,"notConnected":true`)}},
 		"no agent, before the start timeout": {"installing (for 5m0s): guest agent not connected", []edit{fresh, noAgent, good}},
 		"no agent, after the start timeout":  {"healthy (for 4m0s)", []edit{fresh, noAgent, notReady, good, func(o *quorum.Objects) { o.Plane.Spec.Health.StartTimeout = "5m" }}},
@@ -176,7 +176,7 @@ func TestOrphanedSurplusMemberThatHasLeftEtcdDoesNotVote(t *testing.T) {
 
 func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing.T) {
 	for want, managed := range map[string]bool{
-		"restore the disk, or give it up with `kubevirt-redfish replace -n cp1 prod-0`": true,
+		"unless you can restore the disk, give it up with `kubevirt-redfish replace -n cp1 prod-0`": true,
 		"restore the disk": false,
 	} {
 		o := fixture.ControlPlane("cp1")

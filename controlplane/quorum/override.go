@@ -86,4 +86,4 @@ func (o *Override) String() string {
 }
 
 // Overridden reports whether only an override lets the member go.
-func (g *Group) Overridden(m *Member) bool { return m.Override != nil && g.Blocker(m) != "" }
+func (g *Group) Overridden(m *Member) bool { return m.Override != nil && g.restartBlocker(m) != nil }

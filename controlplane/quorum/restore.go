@@ -37,5 +37,6 @@ func (o *Objects) assessDisks(g *Group, stabilization time.Duration, now time.Ti
 
 // showsHealthyEtcd is false for a target cluster that shows only its nodes, which can be ready without their etcd.
 func (v *Verdict) showsHealthyEtcd() bool {
-	return v != nil && v.Instance != "" && v.Problem == "" && !v.NodesOnly
+	isAboutAGuest := v != nil && v.Instance != ""
+	return isAboutAGuest && !v.problem().Exists() && !v.NodesOnly
 }

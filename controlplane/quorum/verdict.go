@@ -7,6 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -18,6 +20,8 @@ type Verdict struct {
 	Instance types.UID `json:"instance,omitempty"`
 	// Problem is empty if the target's API server and the member's etcd are healthy.
 	Problem string `json:"problem,omitempty"`
+	// Parts has the cause, detail and remedy of which Problem is the message. Earlier releases have not stored it.
+	Parts problem.Problem `json:"parts,omitzero"`
 	// Unknown is true if the target cluster could not be queried. Problem says why.
 	Unknown bool `json:"unknown,omitempty"`
 	// Inconclusive is true if the target cluster answered, but Problem does not show that this member is down.
@@ -50,8 +54,15 @@ func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
 	return v
 }
 
+// problem returns what the target cluster has found. Whoever may edit the VM can choose its texts.
+func (v *Verdict) problem() problem.Problem { return printable(orText(v.Parts, v.Problem)) }
+
+func printable(p problem.Problem) problem.Problem {
+	return problem.New(problem.Cause(text.Excerpt(string(p.Cause))), text.Excerpt(p.Detail), text.Excerpt(p.Remedy))
+}
+
 // findsFault reports whether the target cluster has answered with a problem of this VMI. v may be nil.
 func (v *Verdict) findsFault(instance types.UID) bool {
 	isAnswer := v != nil && !v.Unknown && v.Instance == instance
-	return isAnswer && v.Problem != ""
+	return isAnswer && v.problem().Exists()
 }

@@ -1,7 +1,6 @@
 package quorum
 
 import (
-	"regexp"
 	"slices"
 	"time"
 
@@ -10,66 +9,76 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
+const seeEvents = "see the Events of its VM"
+
 // observeMember leaves the phase empty if the guest runs normally.
 func (o *Objects) observeMember(m *Member) {
 	if m.VMI == nil || m.VMI.IsFinal() {
-		m.Phase, m.Problem = phaseWithoutVMI(m.VM)
+		m.Phase = phaseWithoutVMI(m.VM)
+		if m.Phase == v1alpha1.MemberPending {
+			m.SetProblem(vmProblem(m.VM))
+		}
 		return
 	}
-	m.Instance, m.Host = m.VMI.UID, m.VMI.Status.NodeName
+	m.Instance = m.VMI.UID
+	m.Host = m.VMI.Status.NodeName
 	launchers := o.findLaunchers(m)
-	switch migration := m.VMI.Status.MigrationState; {
+	migration := m.VMI.Status.MigrationState
+	hasActiveMigration := migration != nil && !migration.Completed && !migration.Failed
+	switch {
 	case m.Host != "" && !o.Hosts.Ready(m.Host):
-		m.Phase, m.Problem = v1alpha1.MemberLost, "its node "+m.Host+" is not ready; "+o.Hosts.FreeMembers(m.Host)
+		m.Phase = v1alpha1.MemberLost
+		m.SetProblem(problem.New(problem.NodeLost, "its node "+m.Host+" is not ready", o.Hosts.FreeMembers(m.Host)))
 	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:
-		o.setPending(m)
-	case launchers > 1 || migration != nil && !migration.Completed && !migration.Failed:
+		m.setPending()
+	case launchers > 1 || hasActiveMigration:
 		m.Phase = v1alpha1.MemberMigrating
 	default:
 		m.Started = startTime(m.VMI)
 	}
 }
 
-func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) (phase v1alpha1.MemberPhase, problem string) {
+func phaseWithoutVMI(vm *kubevirtv1.VirtualMachine) v1alpha1.MemberPhase {
 	if vm == nil || vm.DeletionTimestamp != nil {
-		return v1alpha1.MemberMissing, ""
+		return v1alpha1.MemberMissing
 	}
+	if intentOf(vm, kubeVirtStarts(vm)).Power == record.Off {
+		return v1alpha1.MemberOff
+	}
+	return v1alpha1.MemberPending
+}
+
+// kubeVirtStarts is false for a VM that is meant to be off, and for one whose start the server holds back.
+func kubeVirtStarts(vm *kubevirtv1.VirtualMachine) bool {
 	strategy, _ := vm.RunStrategy()
 	isStart := func(r kubevirtv1.VirtualMachineStateChangeRequest) bool { return r.Action == kubevirtv1.StartRequest }
-	kubeVirtStarts := strategy == kubevirtv1.RunStrategyAlways || slices.ContainsFunc(vm.Status.StateChangeRequests, isStart)
-	if intentOf(vm, kubeVirtStarts).Power == record.Off {
-		return v1alpha1.MemberOff, ""
-	}
-	for _, c := range vm.Status.Conditions {
-		if c.Type == kubevirtv1.VirtualMachineFailure {
-			problem = text.Excerpt(c.Message)
-		}
+	return strategy == kubevirtv1.RunStrategyAlways || slices.ContainsFunc(vm.Status.StateChangeRequests, isStart)
+}
+
+// vmProblem returns why KubeVirt gives the VM no VMI.
+func vmProblem(vm *kubevirtv1.VirtualMachine) problem.Problem {
+	if vmCondition(vm, kubevirtv1.VirtualMachineManualRecoveryRequired).Status == corev1.ConditionTrue {
+		return problem.New(problem.StorageMigrationInterrupted, "its storage migration was interrupted", "put the original claims back into the VM")
 	}
 	if vm.Status.StartFailure != nil {
-		problem = "the VM fails to start"
+		return problem.New(problem.CrashLoop, "the VM fails to start", seeEvents)
 	}
-	needsRecovery := func(c kubevirtv1.VirtualMachineCondition) bool {
-		return c.Type == kubevirtv1.VirtualMachineManualRecoveryRequired && c.Status == corev1.ConditionTrue
+	if failure := vmCondition(vm, kubevirtv1.VirtualMachineFailure); failure.Message != "" {
+		return problem.New(problem.VMFailure, text.Excerpt(failure.Message), seeEvents)
 	}
-	if slices.ContainsFunc(vm.Status.Conditions, needsRecovery) {
-		problem = "its storage migration was interrupted; put the original claims back into the VM"
-	}
-	return v1alpha1.MemberPending, problem
+	return problem.None
 }
 
 // isPoweringOff reports whether the member shuts down and will then stay off.
 func (m *Member) isPoweringOff() bool {
-	if m.Phase != v1alpha1.MemberStopping {
-		return false
-	}
-	next, _ := phaseWithoutVMI(m.VM)
-	return next == v1alpha1.MemberOff
+	return m.Phase == v1alpha1.MemberStopping && phaseWithoutVMI(m.VM) == v1alpha1.MemberOff
 }
 
 // intentOf returns what the VM is meant to do, by the server's rule.
@@ -115,23 +124,15 @@ func isStopping(m *Member) bool {
 		})
 }
 
-// volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
-var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinity|volume node affinity conflict`)
+func (m *Member) setPending() {
+	m.Phase = v1alpha1.MemberPending
+	m.Since = m.VMI.CreationTimestamp.Time
+	scheduled := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled))
+	m.Unschedulable = scheduled.Reason == corev1.PodReasonUnschedulable
 
-// claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
-var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)
-
-func (o *Objects) setPending(m *Member) {
-	m.Phase, m.Since = v1alpha1.MemberPending, m.VMI.CreationTimestamp.Time
-	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized); c.Status == corev1.ConditionFalse {
-		m.Problem = text.Excerpt(c.Message)
-	}
-	if c := condition(m.VMI, kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)); c.Reason == corev1.PodReasonUnschedulable {
-		m.Unschedulable, m.Problem = true, problemNoNode
-		m.isPinned = volumeAffinityConflict.MatchString(c.Message)
-		if o.isPinnedByISO(m) {
-			m.Problem += "; " + pinnedISO
-		}
+	synchronized := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized)
+	if synchronized.Status == corev1.ConditionFalse && synchronized.Message != "" {
+		m.SetProblem(problem.New(problem.VMIFailure, text.Excerpt(synchronized.Message), "see the Events of its VMI"))
 	}
 }
 
@@ -149,10 +150,21 @@ func condition(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMa
 	return kubevirtv1.VirtualMachineInstanceCondition{}
 }
 
-func readiness(pod *corev1.Pod) corev1.PodCondition {
+func vmCondition(vm *kubevirtv1.VirtualMachine, kind kubevirtv1.VirtualMachineConditionType) kubevirtv1.VirtualMachineCondition {
+	for _, c := range vm.Status.Conditions {
+		if c.Type == kind {
+			return c
+		}
+	}
+	return kubevirtv1.VirtualMachineCondition{}
+}
+
+func readiness(pod *corev1.Pod) corev1.PodCondition { return podCondition(pod, corev1.PodReady) }
+
+func podCondition(pod *corev1.Pod, kind corev1.PodConditionType) corev1.PodCondition {
 	if pod != nil {
 		for _, c := range pod.Status.Conditions {
-			if c.Type == corev1.PodReady {
+			if c.Type == kind {
 				return c
 			}
 		}

@@ -154,13 +154,11 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	if p.err == nil {
 		previous, _ := stored.(sightings)
 		p.liveness = livenessCheck{previous: previous, current: sightings{}, start: start, end: p.time}
-		p.findings = p.state.judge(p.machines, group.Quorum(), p.liveness.observe)
+		p.results = p.state.judge(p.machines, group.Quorum(), p.liveness.observe)
 		r.sightings.Store(plane, p.liveness.current)
 	}
 	return p
 }
-
-const unreadableSecret = "failed to read target kubeconfig Secret"
 
 func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *corev1.Secret) error {
 	name := group.Target.SecretName
@@ -173,7 +171,7 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 	case apierrors.IsNotFound(err):
 		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", remedy: "run `kubevirt-redfish connect`", cause: errNoSecret}
 	case err != nil:
-		return &queryError{text: fmt.Sprintf("%s %s (%s)", unreadableSecret, name, apierrors.ReasonForError(err)), cause: err}
+		return &queryError{text: fmt.Sprintf("failed to read target kubeconfig Secret %s (%s)", name, apierrors.ReasonForError(err)), cause: err}
 	default:
 		return nil
 	}

@@ -14,7 +14,7 @@ type heartbeat struct {
 	// period is the time between two renewals.
 	period time.Duration
 	// silence is what it means if the renewals stop.
-	silence finding
+	silence result
 }
 
 // defaultPeriod is that of a kubelet, and of every API server.
@@ -22,7 +22,7 @@ const defaultPeriod = 10 * time.Second
 
 // heartbeatOf is for a writer that renews at least four times within its Lease's duration, as kubelets and OpenShift's
 // operators do.
-func heartbeatOf(writer string, lease *item, silence finding) *heartbeat {
+func heartbeatOf(writer string, lease *item, silence result) *heartbeat {
 	duration := time.Duration(lease.Spec.LeaseDurationSeconds) * time.Second
 	return &heartbeat{writer: writer, renewal: lease.Spec.RenewTime, period: max(defaultPeriod, duration/4), silence: silence}
 }

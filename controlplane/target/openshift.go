@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"regexp"
 	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 func (s *snapshot) isOpenShift() bool { return s.etcd.Metadata.Name != "" }
@@ -29,8 +31,9 @@ func (s *snapshot) operator() *heartbeat {
 	if s.operatorLease.Metadata.Name == "" {
 		return nil
 	}
-	return heartbeatOf("etcd operator", &s.operatorLease,
-		finding{inconclusive, "the target cluster's etcd operator is not running; wait for it, or check its pod in openshift-etcd-operator"})
+	silence := problem.New(problem.EtcdOperatorSilent, "the target cluster's etcd operator is not running",
+		"if it is not back within some minutes, check its pod in openshift-etcd-operator")
+	return heartbeatOf("etcd operator", &s.operatorLease, result{inconclusive, silence})
 }
 
 const membersAvailable = "EtcdMembersAvailable"
@@ -42,16 +45,16 @@ var (
 	unavailable  = regexp.MustCompile(`(\S+) (?:is unhealthy|has not started)`)
 )
 
-// operatorFinding holds back every member for a problem that it cannot attribute to one.
-func (s *snapshot) operatorFinding(node *item) finding {
+// checkOperator holds back every member for a problem that it cannot attribute to one.
+func (s *snapshot) checkOperator(node *item) result {
 	if !s.isOpenShift() {
-		return finding{}
+		return result{}
 	}
-	const remedy = "; see the conditions of etcd/cluster there"
+	const remedy = "see the conditions of etcd/cluster there"
 	if s.etcd.condition("EtcdMembersControllerDegraded").Status == "True" { // it leaves EtcdMembersAvailable as it was
-		return finding{inconclusive, "the target cluster's etcd operator cannot check the members" + remedy}
+		return result{inconclusive, problem.New(problem.EtcdOperatorDegraded, "the target cluster's etcd operator cannot check the members", remedy)}
 	}
-	degraded := finding{inconclusive, "target cluster has unavailable etcd members" + remedy}
+	degraded := result{inconclusive, problem.New(problem.EtcdDegraded, "target cluster has unavailable etcd members", remedy)}
 	available := s.etcd.condition(membersAvailable)
 	unhealthy := unavailable.FindAllStringSubmatch(available.Message, -1)
 	if available.Status != "True" || len(unhealthy) == 0 && !allAvailable.MatchString(available.Message) {
@@ -59,7 +62,7 @@ func (s *snapshot) operatorFinding(node *item) finding {
 	}
 	for _, match := range unhealthy {
 		if match[1] == node.Metadata.Name {
-			return finding{fault, "target cluster reports its etcd member as unavailable"}
+			return result{fault, problem.New(problem.EtcdMemberUnavailable, "target cluster reports its etcd member as unavailable", "")}
 		}
 		if !slices.ContainsFunc(s.nodes.Items, func(n item) bool { return n.Metadata.Name == match[1] }) {
 			return degraded
@@ -67,10 +70,10 @@ func (s *snapshot) operatorFinding(node *item) finding {
 	}
 	for _, address := range s.voters.Data {
 		if node.hasAddress(address) {
-			return finding{}
+			return result{}
 		}
 	}
-	return finding{fault, "not a voting etcd member in the target cluster"}
+	return result{fault, problem.New(problem.EtcdMemberNotListed, "not a voting etcd member in the target cluster", "")}
 }
 
 // hasLeftEtcd reports whether every etcd voter is provably another member. A missing node or pod proves nothing: etcd

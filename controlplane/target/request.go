@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // Limits on the memory and time that a hostile target can consume.
@@ -43,12 +45,13 @@ func statusOf(err error) int {
 	return 0
 }
 
-// withRemedy returns the text of a verdict about a failed poll.
-func withRemedy(err error) string {
-	if f, ok := errors.AsType[*queryError](err); ok && f.remedy != "" {
-		return err.Error() + "; " + f.remedy
+// queryProblem returns every member's problem after a failed poll.
+func queryProblem(err error) problem.Problem {
+	var remedy string
+	if f, ok := errors.AsType[*queryError](err); ok {
+		remedy = f.remedy
 	}
-	return err.Error()
+	return problem.New(problem.TargetQueryFailed, err.Error(), remedy)
 }
 
 func (c *cluster) get(ctx context.Context, path string, into any) error {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // withoutNodes says which clusters cannot be checked.
@@ -13,23 +15,29 @@ const withoutNodes = "each member needs a node with the role control-plane, whic
 // voterCondition is on the nodes of k3s and RKE2 that run etcd.
 const voterCondition = "EtcdIsVoter"
 
-// signals returns all that the target cluster says about a member. A signal that the distribution does not have passes.
-func (s *snapshot) signals(m machine) []signal {
+// signals returns all that the target cluster says about a node, which is nil for a member without one. name identifies its
+// heartbeats from one poll to the next. A signal that the distribution does not have passes.
+func (s *snapshot) signals(name string, node *item) []signal {
 	if len(s.nodes.Items) == 0 {
-		return []signal{{finding: finding{inconclusive, "the target cluster has no control plane nodes; " + withoutNodes}}}
+		p := problem.New(problem.TargetHasNoNodes, "the target cluster has no control plane nodes", withoutNodes)
+		return []signal{{result: result{inconclusive, p}}}
 	}
-	node := s.findNode(m)
 	if node == nil {
-		return []signal{{finding: finding{fault, "not a control plane node of the target cluster"}}}
+		p := problem.New(problem.TargetNodeMissing, "not a control plane node of the target cluster", "")
+		return []signal{{result: result{fault, p}}}
 	}
 	voter := node.condition(voterCondition).Status
+	notVoting := faultIf(voter != "" && voter != "True",
+		problem.New(problem.EtcdVoterConditionFalse, "target cluster reports its etcd member as unhealthy or not voting", ""))
+	nodeNotReady := faultIf(!node.isReady(), problem.New(problem.TargetNodeNotReady, "its node in the target cluster is not ready", ""))
+	podNotReady := faultIf(s.lacksReadyPod(node), problem.New(problem.EtcdPodNotReady, "its etcd pod in the target cluster is not ready", ""))
 	return []signal{
-		{writer: s.apiServer(m, node)},
+		{writer: s.apiServer(name, node)},
 		// Others write these two, also when the member cannot: the controller manager, and the leader of etcd.
-		{finding: faultIf(!node.isReady(), "its node in the target cluster is not ready")},
-		{finding: faultIf(voter != "" && voter != "True", "target cluster reports its etcd member as unhealthy or not voting")},
-		{faultIf(s.lacksReadyPod(node), "its etcd pod in the target cluster is not ready"), s.kubelet(m, node)},
-		{s.operatorFinding(node), s.operator()},
+		{result: nodeNotReady},
+		{result: notVoting},
+		{podNotReady, s.kubelet(name, node)},
+		{s.checkOperator(node), s.operator()},
 	}
 }
 
@@ -56,24 +64,25 @@ func (s *snapshot) lacksReadyPod(node *item) bool {
 
 // kubelet returns nil without the permission. Silence is no fault of the member: behind a load balancer, a kubelet may be
 // waiting for the API server of another.
-func (s *snapshot) kubelet(m machine, node *item) *heartbeat {
+func (s *snapshot) kubelet(name string, node *item) *heartbeat {
 	if s.nodeLeases == nil {
 		return nil
 	}
-	return heartbeatOf("kubelet of "+m.name, s.nodeLeases[node.Metadata.Name],
-		finding{inconclusive, "its kubelet has stopped reporting to the target cluster; check the kubelet, and the API server and etcd that it uses"})
+	silence := problem.New(problem.KubeletSilent, "its kubelet has stopped reporting to the target cluster",
+		"check the kubelet, and the API server and etcd that it uses")
+	return heartbeatOf("kubelet of "+name, s.nodeLeases[node.Metadata.Name], result{inconclusive, silence})
 }
 
 // apiServer returns nil unless the cluster's API servers have Leases that name their nodes. With kubeadm, k3s, RKE2 and Talos,
 // an API server uses only the etcd on its node, so each renewal is a write through that etcd.
-func (s *snapshot) apiServer(m machine, node *item) *heartbeat {
+func (s *snapshot) apiServer(name string, node *item) *heartbeat {
 	byNode, others := s.apiServerRenewals()
 	if len(byNode) == 0 {
 		return nil
 	}
 	return &heartbeat{
-		writer: "API server of " + m.name, renewal: cmp.Or(byNode[node.Metadata.Name], others), period: defaultPeriod,
-		silence: finding{fault, "its API server has stopped renewing its Lease in etcd"},
+		writer: "API server of " + name, renewal: cmp.Or(byNode[node.Metadata.Name], others), period: defaultPeriod,
+		silence: result{fault, problem.New(problem.APIServerSilent, "its API server has stopped renewing its Lease in etcd", "")},
 	}
 }
 

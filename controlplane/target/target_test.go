@@ -92,7 +92,7 @@ func operatorLease(renewed string) string {
 
 // problemOf judges a member as if every writer were alive.
 func problemOf(s *snapshot, m machine) string {
-	return s.judge([]machine{m}, 0, func(*heartbeat) liveness { return alive })[m.name].problem
+	return s.judge([]machine{m}, 0, func(*heartbeat) liveness { return alive })[m.name].problem.String()
 }
 
 var (

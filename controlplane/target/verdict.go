@@ -10,6 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -41,9 +42,9 @@ type poll struct {
 	err           error
 	secretVersion string
 	machines      []machine
-	// liveness and findings, by member, are empty unless state is valid.
+	// liveness and results, by member, are empty unless state is valid.
 	liveness livenessCheck
-	findings map[string]finding
+	results  map[string]result
 	// generation is that of the spec, or 0 if the control plane is unmanaged.
 	generation int64
 	time       time.Time
@@ -62,16 +63,18 @@ func (p *poll) recordFor(m *quorum.Member) record {
 	if p.err == nil {
 		p.describe(m, &next.Verdict)
 	} else {
-		next.Problem, next.WasConnected = withRemedy(p.err), previous.connected(m)
+		next.Parts = queryProblem(p.err)
+		next.WasConnected = previous.connected(m)
 		next.NotConnected = errors.Is(p.err, errNoSecret) && !next.WasConnected
 		next.Unknown = !next.NotConnected
 	}
 	next.BootID = cmp.Or(next.BootID, previous.BootID)
 	next.OldBoot = p.isOldBoot(m, previous, next.BootID)
-	if next.OldBoot && (next.Problem == "" || next.Inconclusive) {
-		next.Problem = "its node in the target cluster has not reported since the VM restarted"
+	if next.OldBoot && (!next.Parts.Exists() || next.Inconclusive) {
+		next.Parts = problem.New(problem.TargetNodeOldBoot, "its node in the target cluster has not reported since the VM restarted", "")
 		next.Inconclusive = false
 	}
+	next.Problem = next.Parts.String()
 	next.Since = previous.Since
 	if next.Instance != previous.Instance || next.Problem != previous.Problem || next.Since.IsZero() {
 		next.Since = p.time.UTC().Truncate(time.Second)
@@ -82,8 +85,8 @@ func (p *poll) recordFor(m *quorum.Member) record {
 // describe fills in what the target cluster says about a member.
 func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
 	m := machineOf(member)
-	if f := p.findings[m.name]; !p.keepsVerdict(member) {
-		v.Problem = f.problem
+	if f := p.results[m.name]; !p.keepsVerdict(member) {
+		v.Parts = f.problem
 		v.Inconclusive = f.severity == pending || f.severity == inconclusive
 	}
 	v.Updating = p.state.updating(m)
@@ -98,7 +101,7 @@ func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
 // keepsVerdict reports whether a good verdict stays although the poll cannot confirm it yet, as on a new leader. Replacing it
 // would restart the stabilization period.
 func (p *poll) keepsVerdict(m *quorum.Member) bool {
-	if p.findings[m.Name].severity != pending {
+	if p.results[m.Name].severity != pending {
 		return false
 	}
 	previous := recordOf(m.VM)
@@ -117,5 +120,6 @@ func (r record) connected(m *quorum.Member) bool {
 		return r.WasConnected
 	}
 	// Earlier releases stored a missing Secret like any other problem. It kept a new member from being installed.
-	return m.Installed || !strings.HasPrefix(r.Problem, unreadableSecret)
+	const storedByReleases = "failed to read target kubeconfig Secret"
+	return m.Installed || !strings.HasPrefix(r.Problem, storedByReleases)
 }

@@ -30,7 +30,7 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	if s.failedMove(m) == "" {
 		annotations[failedmove.Annotation] = ""
 	}
-	if m.Agentless && countedPhase(m).Votes() {
+	if m.Agentless && m.CountedPhase().Votes() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
 	}
 	return annotations
@@ -50,7 +50,7 @@ func (s *scope) reportMembers(ctx context.Context) (err error) {
 func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
-		VMI: string(m.Instance), Phase: countedPhase(m), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
+		VMI: string(m.Instance), Phase: m.CountedPhase(), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
 		Unused: s.unusedDisks(m),
 	}
 	for i := range m.Evidence.Disks {
@@ -68,11 +68,6 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		}
 	}
 	return report
-}
-
-// countedPhase is the phase that the server needs in order to count as the controller does.
-func countedPhase(m *quorum.Member) record.MemberPhase {
-	return record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown})
 }
 
 // unusedDisks returns nil if the disks may contain data.

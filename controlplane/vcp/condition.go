@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -86,7 +87,7 @@ func (s *scope) placed() metav1.Condition {
 	var hosts []string
 	for _, m := range s.group.Members {
 		if m.Host == "" {
-			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.Problem, ": "))
+			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.HealthProblem().Detail, ": "))
 		}
 		hosts = append(hosts, m.Host)
 	}
@@ -102,8 +103,7 @@ func (s *scope) describeWait(m *quorum.Member) string {
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
 func placementAdvice(m *quorum.Member) string {
-	return strings.TrimPrefix(m.Problem, "no node is available") +
-		"; if other pods have taken its room, free some, or set spec.priorityClassName to a class that preempts"
+	return "; " + m.HealthProblem().Remedy + "; if other pods have taken its room, free some, or set spec.priorityClassName to a class that preempts"
 }
 
 func (s *scope) installing() metav1.Condition {
@@ -204,11 +204,11 @@ func (s *scope) degraded() metav1.Condition {
 }
 
 func (s *scope) drainable() metav1.Condition {
-	reason, blocker := s.group.DrainBlocker()
-	if blocker == "" {
+	reason, blocker := s.group.CheckNodes()
+	if !blocker.Exists() {
 		return condTrue(v1alpha1.Drainable, reason, "")
 	}
-	return condFalse(v1alpha1.Drainable, reason, blocker)
+	return condFalse(v1alpha1.Drainable, reason, blocker.String())
 }
 
 // memberReason returns the reason of the Event for a member that enters the phase. For the phases of a degraded member,
@@ -224,7 +224,7 @@ func (s *scope) isDrained(m *quorum.Member) bool {
 		return true
 	}
 	awaitsScheduler := m.Unschedulable && s.isAboutToBeScheduled(m)
-	returning := m.Phase == v1alpha1.MemberStarting || m.Phase == v1alpha1.MemberPending && m.Problem == "" || awaitsScheduler
+	returning := m.Phase == v1alpha1.MemberStarting || m.Cause() == problem.Pending || awaitsScheduler
 	return returning && s.previousCondition(v1alpha1.Degraded).Reason == v1alpha1.ReasonHostMaintenance && s.group.Count(isDegraded) == 1
 }
 

@@ -100,7 +100,7 @@ func TestMissingClaimIsReportedAndNotBlamedOnTheNodes(t *testing.T) {
 	require.Contains(t, s.plane().Status.Members[0].Message, "no node is available")
 	s.deleteDisk("prod-0-root")
 	s.settle()
-	require.Equal(t, "its PersistentVolumeClaim prod-0-root does not exist", s.plane().Status.Members[0].Message)
+	require.Equal(t, "its PersistentVolumeClaim prod-0-root does not exist; unless you can restore the disk, give it up with `kubevirt-redfish replace -n cp1 prod-0`", s.plane().Status.Members[0].Message)
 	require.Equal(t, "PersistentVolumeClaim prod-0-root does not exist", s.reportOf("prod-0").LostDisk)
 }
 

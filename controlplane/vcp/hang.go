@@ -15,10 +15,6 @@ func (s *scope) isDueForRestart(m *quorum.Member) bool {
 	if after <= 0 || !m.Hangs() || hasHadItsRestart {
 		return false
 	}
-	// A restart would not bring back what a restored disk lacks.
-	if m.Evidence.RestoredDisk() != nil {
-		return false
-	}
 	if remaining := m.HungSince.Add(after).Sub(s.now); remaining > 0 {
 		s.requeueIn(remaining)
 		return false

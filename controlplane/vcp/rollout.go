@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -35,14 +36,13 @@ type candidate struct {
 	restart, hung bool
 	// lostAddresses is true if it is healthy but has none of its known addresses.
 	lostAddresses bool
-	// lacksUserData is true if its only hindrance is the Secret that it has had so far.
-	lacksUserData bool
-	// blocker is why the rollout should not restart it although quorum may allow that, or "".
-	blocker string
+	// blocker is why the rollout should not restart it although quorum may allow that.
+	blocker problem.Problem
 }
 
 func (c candidate) isOutdated() bool {
-	return !c.deleting && (c.oldTemplate || c.oldVMI || c.restart || c.hung)
+	needsRestart := c.oldVMI || c.restart || c.hung
+	return !c.deleting && (c.oldTemplate || needsRestart)
 }
 
 type verb string
@@ -75,10 +75,10 @@ func (r *rollout) next() step {
 		return step{verb: setBudget, budget: want, reason: v1alpha1.ReasonBudgeting, message: "updating the PodDisruptionBudget"}
 	}
 	next := r.nextChange()
-	switch {
-	case !r.paused || next == step{}:
+	if !r.paused || next == (step{}) {
 		return next
-	case next.verb != "":
+	}
+	if next.verb != "" {
 		next.message = "next step: " + strings.ToLower(string(next.verb)) + " " + next.member.Name
 	}
 	return step{reason: v1alpha1.ReasonPaused, message: pausedMessage + next.message}
@@ -90,126 +90,180 @@ func (r *rollout) nextChange() step {
 			return step{verb: create, member: c.Member, reason: v1alpha1.ReasonCreatingMember, message: c.Name + " is being created"}
 		}
 	}
-	down, upgrade := r.scaleDown(), r.nextUpdate()
-	switch {
-	case down.verb != "":
+	// Neither kind of change waits for the other, because each may be what the other needs.
+	down := r.scaleDown()
+	if down.verb != "" {
 		return down
-	case upgrade.verb != "":
-		return upgrade
-	default:
-		return cmp.Or(r.diskHold, down, upgrade)
 	}
+	upgrade := r.nextUpdate()
+	if upgrade.verb != "" {
+		return upgrade
+	}
+	return cmp.Or(r.diskHold, down, upgrade)
 }
 
-// scaleDown deletes members that have left etcd, one at a time, while no installed member is down. One that
-// only lacks a node is no reason to wait while the others hold quorum: the member to delete may have taken that node.
+// scaleDown deletes members that have left etcd, one at a time, while no installed member is down.
 func (r *rollout) scaleDown() (waiting step) {
 	if i := slices.IndexFunc(r.members, func(c candidate) bool { return c.deleting }); i >= 0 {
 		return step{reason: v1alpha1.ReasonDeleting, message: r.members[i].Name + " is being deleted"}
 	}
 	hasQuorum := r.group.Count((*quorum.Member).Healthy) >= r.group.Quorum()
 	down := r.group.First(func(m *quorum.Member) bool {
-		awaitsNode := m.Unschedulable && hasQuorum
-		return m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving && !awaitsNode
+		isDown := m.Installed && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving
+		// The member to delete may have taken the node that this one needs.
+		onlyLacksNode := m.Unschedulable && hasQuorum
+		return isDown && !onlyLacksNode
 	})
 	for _, c := range slices.Backward(r.members) {
-		switch {
-		case !c.surplus:
-		case c.Phase != v1alpha1.MemberLeaving:
-			waiting = cmp.Or(waiting, step{reason: v1alpha1.ReasonAwaitingEtcdRemoval, message: c.Name + " may still be an etcd member: remove it from etcd and, " +
-				"unless health.target detects that, annotate the VM with " + markers.LeftEtcd + "=true"})
-		case down != nil:
-			waiting = step{reason: v1alpha1.ReasonScalingDown, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
-		default:
+		if !c.surplus {
+			continue
+		}
+		if c.Phase != v1alpha1.MemberLeaving {
+			waiting = cmp.Or(waiting, step{reason: v1alpha1.ReasonAwaitingEtcdRemoval, message: c.describeEtcdRemoval()})
+			continue
+		}
+		if down == nil {
 			return step{verb: remove, member: c.Member, reason: v1alpha1.ReasonScalingDown, message: c.Name + " has left etcd and is being deleted"}
 		}
+		waiting = step{reason: v1alpha1.ReasonScalingDown, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
 	}
 	return waiting
+}
+
+func (c candidate) describeEtcdRemoval() string {
+	return c.Name + " may still be an etcd member: remove it from etcd and, " +
+		"unless health.target detects that, annotate the VM with " + markers.LeftEtcd + "=true"
 }
 
 // nextUpdate moves one member to the spec's revision. A running member's template is written only when it may restart,
 // because KubeVirt applies some changes immediately by live migration.
 func (r *rollout) nextUpdate() (waiting step) {
-	if r.identityHold != (step{}) || !r.underWay && !slices.ContainsFunc(r.members, candidate.isOutdated) {
+	if r.identityHold != (step{}) {
 		return r.identityHold
 	}
-	for _, started := range []bool{true, false} {
-		for _, c := range r.members {
-			held := r.addressHold != step{} && !c.lostAddresses // a new template may bring the addresses back
-			if held || !c.isOutdated() || c.oldTemplate == started {
-				continue
-			}
-			s := r.updateStep(c)
-			if s.verb != "" {
-				return s
-			}
-			waiting = cmp.Or(waiting, s)
+	outdated := r.outdated()
+	if !r.underWay && len(outdated) == 0 {
+		return step{}
+	}
+	for _, c := range outdated {
+		// The member that has lost its addresses is not held, because a new template may bring them back.
+		if r.addressHold != (step{}) && !c.lostAddresses {
+			continue
 		}
+		s := r.updateStep(c)
+		if s.verb != "" {
+			return s
+		}
+		waiting = cmp.Or(waiting, s)
 	}
 	return cmp.Or(waiting, r.addressHold)
 }
 
+// outdated puts the members first that only need their restart, so that one update ends before the next begins.
+func (r *rollout) outdated() []candidate {
+	var begun, rest []candidate
+	for _, c := range r.members {
+		if !c.isOutdated() {
+			continue
+		}
+		if c.oldTemplate {
+			rest = append(rest, c)
+		} else {
+			begun = append(begun, c)
+		}
+	}
+	return append(begun, rest...)
+}
+
 func (r *rollout) updateStep(c candidate) step {
-	s := step{member: c.Member, reason: v1alpha1.ReasonRollingOut, message: c.Name + " is restarting with the new template"}
-	if !c.oldVMI {
-		s.message = c.Name + " is restarting on request"
-	}
-	isUnattended := c.hung && !c.oldVMI && !c.restart
-	if isUnattended {
-		s.message = c.Name + " hangs and is restarting"
-	}
-	switch reason := r.updateBlocker(c); {
-	case reason != "":
-		s.message = c.Name + " is waiting: " + reason
-		if c.oldTemplate && c.Installed && r.group.Count((*quorum.Member).Healthy) == 0 {
+	s := step{member: c.Member, reason: v1alpha1.ReasonRollingOut}
+	if blocker := r.checkUpdate(c); blocker.Exists() {
+		// No member can become healthy first if all of them need the change.
+		mayNeedChange := c.oldTemplate && c.Installed && r.group.Count((*quorum.Member).Healthy) == 0
+		s.message = c.Name + " is waiting: " + blocker.String()
+		if mayNeedChange {
 			s.message += "; if the target cluster is down and needs this change, stop all members, which applies it, and start them again"
 		}
-	case c.oldTemplate:
-		s.verb, s.message = update, c.Name+" is being updated"
-	case c.Phase == v1alpha1.MemberPending:
+		return s
+	}
+	if c.oldTemplate {
+		s.verb = update
+		s.message = c.Name + " is being updated"
+		return s
+	}
+	s.message = c.describeRestart()
+	if c.Phase == v1alpha1.MemberPending {
 		s.verb = discard
-	case r.needsDowntime():
+		return s
+	}
+	if r.needsDowntime() {
 		s.reason = v1alpha1.ReasonRestartRequired
 		s.message = c.Name + " cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
-	case c.MayVote():
-		s.verb, s.unattended = evict, isUnattended
+		return s
+	}
+	// Any other member is stopping already.
+	if c.MayVote() {
+		s.verb = evict
+		s.unattended = c.onlyHangs()
 	}
 	return s
 }
 
-// updateBlocker returns why the member cannot be updated now, or "".
-func (r *rollout) updateBlocker(c candidate) string {
+// onlyHangs reports whether nobody has asked for the member's restart.
+func (c candidate) onlyHangs() bool { return c.hung && !c.oldVMI && !c.restart }
+
+func (c candidate) describeRestart() string {
+	switch {
+	case c.oldVMI:
+		return c.Name + " is restarting with the new template"
+	case c.onlyHangs():
+		return c.Name + " hangs and is restarting"
+	default:
+		return c.Name + " is restarting on request"
+	}
+}
+
+// checkUpdate returns why the member cannot be updated now.
+func (r *rollout) checkUpdate(c candidate) problem.Problem {
 	if !c.MayVote() {
-		if !c.Installed || c.Problem != "" { // nothing to lose
-			return ""
+		hasNothingToLose := !c.Installed || c.HealthProblem().Exists()
+		if hasNothingToLose {
+			return problem.None
 		}
-		return r.canaryBlocker(c)
+		return r.checkCanary(c)
 	}
-	blocker := r.group.Blocker(c.Member)
-	if r.needsDowntime() { // it gets the template, and the user restarts it
-		blocker = c.Hindrance
+	blocker := r.group.CheckRestart(c.Member)
+	// It gets the template, and the user restarts it.
+	if r.needsDowntime() {
+		blocker = c.RestartProblem()
 	}
-	if c.lacksUserData && strings.HasSuffix(blocker, c.Hindrance) { // it restarts with the spec's Secret, which c.blocker covers
-		blocker = ""
+	// The restart brings the spec's Secret, which c.blocker covers, so the loss of the old one does not matter.
+	if blocker.Exists() && blocker.Cause != problem.UserDataUnusable {
+		return blocker
 	}
 	switch c.Phase {
-	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled: // the change may be the fix
-		return cmp.Or(blocker, c.blocker, r.canaryBlocker(c))
+	case v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled:
+		// A member that has failed need not recover first, because the change may be the fix.
+		return cmp.Or(c.blocker, r.checkCanary(c))
 	default:
-		return cmp.Or(blocker, r.group.Describe(c.Member, time.Time{}))
+		return r.group.Explain(c.Member, time.Time{})
 	}
 }
 
 // needsDowntime reports whether a restart would take the control plane down without permission.
 func (r *rollout) needsDowntime() bool { return !r.group.Redundant() && !r.group.AllowDowntime }
 
-// canaryBlocker withholds a template, even from a stopped member, while an updated member is not healthy.
-func (r *rollout) canaryBlocker(c candidate) string {
+// checkCanary withholds a template, even from a stopped member, while an updated member is not healthy.
+func (r *rollout) checkCanary(c candidate) problem.Problem {
+	if !c.oldTemplate {
+		return problem.None
+	}
 	for _, other := range r.members {
-		updated := !other.oldTemplate && !other.surplus && (other.Installed || other.Phase == v1alpha1.MemberStalled)
-		if c.oldTemplate && updated && other.Phase != v1alpha1.MemberOff && !other.Healthy() {
-			return other.Name + " is not yet healthy with the new template"
+		isUpdated := !other.oldTemplate && !other.surplus
+		shouldWork := (other.Installed || other.Phase == v1alpha1.MemberStalled) && other.Phase != v1alpha1.MemberOff
+		if isUpdated && shouldWork && !other.Healthy() {
+			return problem.New(problem.CanaryNotHealthy, other.Name+" is not yet healthy with the new template", "")
 		}
 	}
-	return ""
+	return problem.None
 }

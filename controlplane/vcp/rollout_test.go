@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
 )
 
@@ -161,7 +162,7 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 	good := inPhase(v1alpha1.MemberHealthy, candidate{})
 	for want, members := range map[string][]candidate{
 		"a cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime": {inPhase(v1alpha1.MemberHealthy, patched)},
-		"a is waiting: its node is cordoned":                                                    {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: "its node is cordoned"}), good, good},
+		"a is waiting: its node is cordoned":                                                    {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: problem.FromText("its node is cordoned")}), good, good},
 		"a is waiting: member a of cp is migrating; wait until it is healthy":                   {inPhase(v1alpha1.MemberMigrating, old), good, good},
 		"b is waiting: a is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberUnhealthy, candidate{}), inPhase(v1alpha1.MemberPending, old), inPhase(v1alpha1.MemberHealthy, old)},
 		"a is waiting: c is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, candidate{})},

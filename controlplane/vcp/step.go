@@ -3,13 +3,13 @@ package vcp
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -18,41 +18,49 @@ func (s *scope) newRollout() *rollout {
 	r := &rollout{group: s.group, budget: s.currentBudget(), paused: s.Plane.Spec.Paused, underWay: s.isUnderWay(), addressHold: s.addressHold()}
 	r.diskHold = s.diskHold()
 	for _, m := range s.group.Members {
-		c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
-		switch want := s.desired[m.Name]; {
-		case want == nil && !c.surplus && !s.isOrphan(m.VM): // an orphan is reclaimed, or no scale-down would remove it
-			continue
-		case c.surplus, c.deleting:
-		case !s.Controls(m):
-			c.absent = !isHeld(m)
-		default:
-			revision := vmpolicy.Revision(want)
-			c.oldTemplate = vmpolicy.Revision(m.VM) != revision
-			c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
-			c.restart, c.lostAddresses = vmpolicy.RestartRequested(s.Plane, m.Instance), s.hasLostAddresses(m)
-			c.hung = s.isDueForRestart(m)
-			problem := m.Evidence.Previous.UserDataProblem
-			c.lacksUserData = problem != "" && strings.HasPrefix(m.Hindrance, problem)
-			c.blocker = s.restartBlocker(m)
+		// An orphan is reclaimed, or no scale-down would remove it.
+		isOurs := s.desired[m.Name] != nil || s.Surplus(m) || s.isOrphan(m.VM)
+		if isOurs {
+			r.members = append(r.members, s.newCandidate(m))
 		}
-		r.members = append(r.members, c)
 	}
 	r.identityHold = s.identityHold(r.members)
 	return r
 }
 
-// restartBlocker leaves the turn to drains: the restart of a healthy member could make two of them wait for each other.
-func (s *scope) restartBlocker(m *quorum.Member) string {
-	switch drained := s.group.First(func(other *quorum.Member) bool { return s.Hosts.Cordoned(other.Host) }); {
-	case s.Hosts.Cordoned(m.Host):
-		return "its node is cordoned"
-	case drained != nil && m.Healthy():
-		return "the node of " + drained.Name + " is cordoned"
-	case m.Pod == nil:
-		return "its launcher pod was not found"
-	default:
-		return s.userDataBlocker(m)
+func (s *scope) newCandidate(m *quorum.Member) candidate {
+	c := candidate{Member: m, surplus: s.Surplus(m), deleting: m.VM != nil && m.VM.DeletionTimestamp != nil}
+	if c.surplus || c.deleting {
+		return c
 	}
+	if !s.Controls(m) {
+		c.absent = !isHeld(m)
+		return c
+	}
+	revision := vmpolicy.Revision(s.desired[m.Name])
+	c.oldTemplate = vmpolicy.Revision(m.VM) != revision
+	c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
+	c.restart = vmpolicy.RestartRequested(s.Plane, m.Instance)
+	c.lostAddresses = s.hasLostAddresses(m)
+	c.hung = s.isDueForRestart(m)
+	c.blocker = s.checkRollout(m)
+	return c
+}
+
+// checkRollout returns why the rollout should not restart the member, although quorum may allow that.
+func (s *scope) checkRollout(m *quorum.Member) problem.Problem {
+	if s.Hosts.Cordoned(m.Host) {
+		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "")
+	}
+	// Drains go first: the restart of a healthy member could make two of them wait for each other.
+	drained := s.group.First(func(other *quorum.Member) bool { return s.Hosts.Cordoned(other.Host) })
+	if drained != nil && m.Healthy() {
+		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "")
+	}
+	if m.Pod == nil {
+		return problem.New(problem.PodNotFound, "its launcher pod was not found", "see the Events of its VMI")
+	}
+	return s.checkSpecUserData(m)
 }
 
 // prepareRestart reports whether a write has to precede the restart. That write triggers the next reconcile.

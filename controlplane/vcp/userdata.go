@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 )
 
@@ -79,13 +81,14 @@ func (s *scope) userDataProblem(m *quorum.Member) string {
 	return check.problem
 }
 
-// userDataBlocker returns why the member may not start once it has the spec's template, or "".
-func (s *scope) userDataBlocker(m *quorum.Member) string {
+// checkSpecUserData returns why the member may not start once it has the spec's template.
+func (s *scope) checkSpecUserData(m *quorum.Member) problem.Problem {
 	check := s.userData.secrets[s.specUserData(m)]
-	if check.err != nil {
-		return "its user data Secret could not be read"
+	if check == (secretCheck{}) {
+		return problem.None
 	}
-	return check.problem
+	detail := cmp.Or(check.problem, "its user data Secret could not be read")
+	return problem.New(problem.SpecUserDataUnusable, detail, "see the Provisioned condition")
 }
 
 func (s *scope) readUserData(ctx context.Context, name string) secretCheck {

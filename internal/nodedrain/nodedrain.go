@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -74,10 +75,11 @@ func ToleratesCordon(pod *corev1.Pod) bool {
 	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &cordon, true)
 }
 
-// IgnoresDrains reports whether the VM's next pod may return to the node that this one, which may be nil, is evicted from.
-func IgnoresDrains(pod *corev1.Pod) bool {
-	return pod != nil && ToleratesCordon(pod) && !IsLatecomer(pod)
+// CheckTolerations finds a problem if the VM's next pod may return to the node that this one, which may be nil, is evicted
+// from. The detail completes a sentence about the member.
+func CheckTolerations(pod *corev1.Pod) problem.Problem {
+	if pod == nil || !ToleratesCordon(pod) || IsLatecomer(pod) {
+		return problem.None
+	}
+	return problem.New(problem.ToleratesCordon, "tolerates a cordon and would be rescheduled to the same node", "remove that toleration and restart it")
 }
-
-// IgnoresDrainsProblem completes a sentence about such a member.
-const IgnoresDrainsProblem = "tolerates a cordon and would be rescheduled to the same node; remove that toleration and restart it, or power it off"

@@ -31,7 +31,7 @@ var (
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
 		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy",
-		"internal/network", "internal/nodedrain", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
+		"internal/network", "internal/nodedrain", "internal/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
 		cmdutil + "/vmsize",
 	}
 )

@@ -11,7 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -86,7 +86,8 @@ type member struct {
 
 func (o *Options) report(p *controlPlane, members []member) {
 	for _, m := range members {
-		if m.Problem != "" && m.Problem != record.NotWatchedYet {
+		// The first check always has that cause, which says nothing about the target cluster.
+		if m.Problem != "" && m.Parts.Cause != problem.TargetNotWatchedYet {
 			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
 		}
 	}

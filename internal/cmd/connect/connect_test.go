@@ -8,7 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 func TestReportNamesEveryProblemButTheWaitForALease(t *testing.T) {
@@ -16,7 +16,7 @@ func TestReportNamesEveryProblemButTheWaitForALease(t *testing.T) {
 	(&Options{Out: &out}).report(&controlPlane{group: &quorum.Group{Target: &v1alpha1.Target{}}}, []member{
 		{"prod-0", quorum.Verdict{Problem: "its node is not ready"}},
 		{"prod-1", quorum.Verdict{Problem: "its kubelet has stopped reporting", Inconclusive: true}},
-		{"prod-2", quorum.Verdict{Problem: record.NotWatchedYet, Inconclusive: true}},
+		{"prod-2", quorum.Verdict{Problem: "wait", Parts: problem.Problem{Cause: problem.TargetNotWatchedYet}, Inconclusive: true}},
 	})
 	require.Contains(t, out.String(), "prod-0: its node is not ready\nprod-1: its kubelet has stopped reporting\n")
 	require.NotContains(t, out.String(), "prod-2")

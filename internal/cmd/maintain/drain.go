@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // NewDrainCommand returns the command drain.
@@ -78,8 +79,9 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		blockers = trial.blockers
 	}
 	return &DrainCheck{
-		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(blockers), ControlPlanes: c.describePlanes(affected, guardReachable),
-		Warnings: known(slices.Concat(cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
+		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(problem.Messages(blockers)), blockers: blockers,
+		ControlPlanes: c.describePlanes(affected, guardReachable),
+		Warnings:      known(slices.Concat(cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
 	}, nil
 }
 
@@ -98,16 +100,18 @@ func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings 
 
 // drainBlockers answers for any tool, so it relies only on protection that is known to be installed. guardReachable is nil
 // if that is unknown.
-func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []string {
-	blockers := cluster.Check(nodes, false)
+func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []problem.Problem {
+	blockers := cluster.Blockers(nodes, false)
 	for _, g := range cluster.Groups {
 		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
 			continue
 		}
 		for _, node := range nodes {
 			if sharing := protectedMembersOn(g, node); len(sharing) > 1 {
-				blockers = append(blockers, fmt.Sprintf("in namespace %s, a drain would evict %s of %s at once, because neither the eviction guard nor a "+
-					"PodDisruptionBudget makes them take turns; use `%s maintain %s`, which does", g.Namespace, strings.Join(sharing, " and "), g.Name, cmdutil.Program, node))
+				detail := fmt.Sprintf("in namespace %s, a drain would evict %s of %s at once, because neither the eviction guard nor a "+
+					"PodDisruptionBudget makes them take turns", g.Namespace, strings.Join(sharing, " and "), g.Name)
+				remedy := fmt.Sprintf("use `%s maintain %s`, which does", cmdutil.Program, node)
+				blockers = append(blockers, problem.New(problem.SharedNodeUnprotected, detail, remedy))
 			}
 		}
 	}
@@ -153,7 +157,7 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 func (c runner) printOrder(cluster *maintenance.Cluster, nodes []string, allowDowntime bool) {
 	var rows [][]string
 	for _, name := range nodes {
-		n := describeNode(cluster, name, cluster.Check([]string{name}, allowDowntime))
+		n := describeNode(cluster, name, cluster.Blockers([]string{name}, allowDowntime))
 		rows = append(rows, []string{name, strings.Join(n.Members, ","), strings.Join(n.Blockers, "; ")})
 	}
 	c.printTable("NODE\tMEMBERS\tBLOCKED BY", rows)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -22,7 +23,7 @@ type evictionTrial struct {
 	// guardReachable is true if the guard is known to see evictions.
 	guardReachable bool
 
-	blockers []string
+	blockers []problem.Problem
 	// forbidden names the members that the user may not evict.
 	forbidden []string
 }
@@ -31,7 +32,7 @@ type evictionTrial struct {
 func (t *evictionTrial) run(ctx context.Context, groups []*quorum.Group, nodes []string) error {
 	for _, g := range groups {
 		for _, m := range g.Members {
-			canGo := quorum.Drains{}.Blocker(g, m) == ""
+			canGo := !quorum.Drains{}.Check(g, m).Exists()
 			if !canGo || !m.MayVote() || m.Pod == nil || !slices.Contains(nodes, m.Host) {
 				continue
 			}
@@ -61,7 +62,7 @@ func (t *evictionTrial) try(ctx context.Context, g *quorum.Group, m *quorum.Memb
 	}
 	err = client.IgnoreNotFound(t.client.SubResource("eviction").Create(ctx, m.Pod, eviction, client.DryRunAll))
 	if err != nil && t.stopsDrain(err.Error(), g, m) {
-		t.blockers = append(t.blockers, fmt.Sprintf("a dry-run eviction of %s failed: %v", name, err))
+		t.blockers = append(t.blockers, problem.New(problem.DryRunDenied, fmt.Sprintf("a dry-run eviction of %s failed: %v", name, err), ""))
 	}
 	return ctx.Err()
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -36,6 +37,8 @@ type DrainCheck struct {
 	Blockers      []string       `json:"blockers"`
 	ControlPlanes []ControlPlane `json:"controlPlanes"`
 	Warnings      []string       `json:"warnings"`
+
+	blockers []problem.Problem
 }
 
 // ControlPlane is the state of a [quorum.Group].
@@ -49,10 +52,13 @@ type ControlPlane struct {
 	Guarded              *bool        `json:"guarded"`
 	DisruptionAllowed    *bool        `json:"disruptionAllowed"`
 	// DrainBlocker is why DisruptionAllowed is false.
-	DrainBlocker string `json:"drainBlocker,omitempty"`
+	DrainBlocker string        `json:"drainBlocker,omitempty"`
+	DrainCause   problem.Cause `json:"drainCause,omitempty"`
 	// EtcdVerified is true if the members' health includes the target cluster's view of etcd.
 	EtcdVerified bool     `json:"etcdVerified"`
 	Members      []Member `json:"members"`
+
+	blocker problem.Problem
 }
 
 func (p ControlPlane) String() string { return p.Namespace + "/" + p.Name }
@@ -64,6 +70,9 @@ type Member struct {
 	Phase   v1alpha1.MemberPhase `json:"phase"`
 	Since   time.Time            `json:"since,omitzero"`
 	Problem string               `json:"problem,omitempty"`
+	Cause   problem.Cause        `json:"cause,omitempty"`
+
+	problem problem.Problem
 	// details are the cells that -o wide adds. They are nil otherwise, so that --watch ignores changes that it would not show.
 	details []string
 }
@@ -79,6 +88,8 @@ type Node struct {
 	Members     []string `json:"members"`
 	SafeToDrain bool     `json:"safeToDrain"`
 	Blockers    []string `json:"blockers"`
+
+	blockers []problem.Problem
 }
 
 // Maintenance is an active HostMaintenance.
@@ -102,55 +113,53 @@ func (c runner) PrintReport(r *Report) {
 		rows = append(rows, []string{m.Name, string(m.Phase), m.Progress, m.Message})
 	}
 	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
-	c.printLines("problem: ", problems)
-	c.printLines("blocked: ", withoutRemedies(r.blockers(), problems))
-	c.printLines("warning: ", withoutRemedies(r.Warnings, problems))
+	c.printLines("problem: ", problem.Messages(problems))
+	c.printLines("blocked: ", withoutRepeatedRemedies(r.blockers(), problems))
+	c.printLines("warning: ", r.Warnings)
 }
 
-// withoutRemedies shortens the lines that end with the remedy of a problem that is already printed. A remedy follows a
-// semicolon.
-func withoutRemedies(lines, problems []string) (shortened []string) {
-	for _, line := range lines {
-		for _, problem := range problems {
-			if _, remedy, found := strings.Cut(problem, "; "); found {
-				line = strings.TrimSuffix(line, "; "+remedy)
-			}
+// withoutRepeatedRemedies returns the messages of the blockers. It leaves out the remedies that are already printed.
+func withoutRepeatedRemedies(blockers, printed []problem.Problem) (lines []string) {
+	for _, b := range blockers {
+		if slices.ContainsFunc(printed, func(p problem.Problem) bool { return p.Remedy == b.Remedy }) {
+			b.Remedy = ""
 		}
-		shortened = append(shortened, line)
+		lines = append(lines, b.String())
 	}
-	return shortened
+	return lines
 }
 
-// blockers returns each reason once, with the nodes that it blocks. If nodes are unknown, it names the control planes.
-func (r *Report) blockers() (lines []string) {
-	blocked := map[string][]string{}
-	add := func(name, reason string) {
-		if blocked[reason] = append(blocked[reason], name); len(blocked[reason]) == 1 {
-			lines = append(lines, reason)
+// blockers returns each blocker once, with the nodes that it blocks. If nodes are unknown, it names the control planes.
+func (r *Report) blockers() (distinct []problem.Problem) {
+	blocked := map[problem.Problem][]string{}
+	add := func(name string, b problem.Problem) {
+		if blocked[b] == nil {
+			distinct = append(distinct, b)
 		}
+		blocked[b] = append(blocked[b], name)
 	}
 	for _, n := range r.Nodes {
-		for _, reason := range n.Blockers {
-			add(n.Name, reason)
+		for _, b := range n.blockers {
+			add(n.Name, b)
 		}
 	}
 	for _, p := range r.ControlPlanes {
-		if r.Nodes == nil && p.DrainBlocker != "" {
-			add(p.String(), p.DrainBlocker)
+		if r.Nodes == nil && p.blocker.Exists() {
+			add(p.String(), p.blocker)
 		}
 	}
-	for i, reason := range lines {
-		lines[i] = strings.Join(blocked[reason], ", ") + ": " + reason
+	for i, b := range distinct {
+		distinct[i] = b.Prefixed(strings.Join(blocked[b], ", ") + ": ")
 	}
-	return lines
+	return distinct
 }
 
 // PrintCheck prints the members, warnings and blockers of d.
 func (c runner) PrintCheck(d *DrainCheck) {
 	problems := c.printMembers(d.ControlPlanes)
-	c.printLines("problem: ", problems)
-	c.printLines("warning: ", withoutRemedies(d.Warnings, problems))
-	c.printLines("blocked: ", withoutRemedies(d.Blockers, problems))
+	c.printLines("problem: ", problem.Messages(problems))
+	c.printLines("warning: ", d.Warnings)
+	c.printLines("blocked: ", withoutRepeatedRemedies(d.blockers, problems))
 	if d.Safe {
 		c.printf("%s can be drained now", strings.Join(d.Nodes, ", "))
 	}
@@ -184,7 +193,7 @@ func (c runner) printPlanes(planes []ControlPlane) {
 const maxProblemCell = 50
 
 // printMembers returns the problems that are too long for the table.
-func (c runner) printMembers(planes []ControlPlane) (long []string) {
+func (c runner) printMembers(planes []ControlPlane) (long []problem.Problem) {
 	var rows [][]string
 	for _, p := range planes {
 		for _, m := range p.Members {
@@ -192,11 +201,12 @@ func (c runner) printMembers(planes []ControlPlane) (long []string) {
 			if !m.Since.IsZero() {
 				age = duration.HumanDuration(c.Now().Sub(m.Since))
 			}
-			problem := m.Problem
-			if len(problem) > maxProblemCell {
-				long, problem = append(long, p.Namespace+"/"+m.Name+": "+problem), "see below"
+			cell := m.Problem
+			if len(cell) > maxProblemCell {
+				long = append(long, m.problem.Prefixed(p.Namespace+"/"+m.Name+": "))
+				cell = "see below"
 			}
-			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{problem}))
+			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{cell}))
 		}
 	}
 	header := "CONTROL PLANE\tMEMBER\tNODE\tPHASE\tFOR"

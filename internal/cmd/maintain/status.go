@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -218,11 +219,11 @@ func (c runner) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *b
 func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []ControlPlane {
 	planes := []ControlPlane{}
 	for _, g := range groups {
-		_, blocker := g.DrainBlocker()
+		_, blocker := g.CheckNodes()
 		p := ControlPlane{
 			Namespace: g.Namespace, Name: g.Name, State: g.State(), HealthyMembers: g.Count((*quorum.Member).Healthy), Size: g.Size(),
-			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(blocker == ""), DrainBlocker: blocker,
-			EtcdVerified: g.Unverified == "",
+			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(!blocker.Exists()),
+			DrainBlocker: blocker.String(), DrainCause: blocker.Cause, blocker: blocker, EtcdVerified: g.Unverified == "",
 		}
 		if g.Guarded {
 			p.Guarded = guardReachable
@@ -236,7 +237,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 }
 
 func (c runner) describeMember(m *quorum.Member) Member {
-	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem}
+	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem, Cause: m.Cause(), problem: m.HealthProblem()}
 	if c.wide {
 		described.details = []string{string(m.Evidence.Data), yesNo(&m.Agent), strings.Join(addressesOf(m), ",")}
 	}
@@ -256,8 +257,8 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 	return addresses
 }
 
-func describeNode(cluster *maintenance.Cluster, name string, blockers []string) Node {
-	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(blockers)}
+func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.Problem) Node {
+	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
 	n.SafeToDrain = len(n.Blockers) == 0
 	if n.Cordoned = cluster.Hosts.Cordoned(name); n.Cordoned {
 		n.CordonedBy = cluster.Hosts[name].Annotations[markers.CordonedBy]

@@ -114,6 +114,7 @@ func TestJSONIsStable(t *testing.T) {
 		planes = `"controlPlanes": [{"namespace": "cp1", "name": "prod", "state": "Healthy", "healthyMembers": 1, "size": 1,
 			"podDisruptionBudgets": ["prod"], "guarded": false, "disruptionAllowed": false, "etcdVerified": false,
 			"drainBlocker": "prod has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance",
+			"drainCause": "NoMemberToSpare",
 			"members": [{"name": "prod-0", "node": "host-0", "phase": "Healthy", "since": "2026-01-01T00:01:00Z"}]}]`
 		blockers = `"blockers": ["in namespace cp1, prod has no member to spare and would go down; set allowDowntime in its spec or in a HostMaintenance"]`
 	)

@@ -1,0 +1,82 @@
+package quorum
+
+import (
+	"regexp"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
+var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)
+
+// checkDisks keeps a member that runs without its data, or with old data, from counting towards quorum. Its guest agent cannot tell.
+func (o *Objects) checkDisks(m *Member) {
+	for i := range m.Evidence.Disks {
+		if d := &m.Evidence.Disks[i]; d.Fault == member.Replaced {
+			m.fail(o.lostDisk(m, d))
+			return
+		}
+	}
+	if d := m.Evidence.RestoredDisk(); d != nil {
+		m.fail(problem.New(problem.DiskRestored, "its "+d.String(), "check its etcd, and then confirm the disk as the Progressing condition describes"))
+	}
+}
+
+func (o *Objects) lostDisk(m *Member, d *member.Disk) problem.Problem {
+	return problem.New(problem.DiskLost, "its "+d.String(), o.diskRemedy(m))
+}
+
+func (o *Objects) diskRemedy(m *Member) string {
+	if m.Evidence.Replacing {
+		return "run `kubevirt-redfish replace` again to finish its replacement"
+	}
+	if !o.Controls(m) {
+		return "restore the disk"
+	}
+	return "unless you can restore the disk, give it up with `kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`"
+}
+
+// explainDisks sets a problem that does not change the phase.
+func (o *Objects) explainDisks(m *Member) {
+	if p := o.missingClaim(m); p.Exists() {
+		m.Unschedulable = false
+		m.SetProblem(p)
+		return
+	}
+	if m.Evidence.Replacing {
+		return
+	}
+	faulty := m.Evidence.Faulty()
+	if m.healthProblem.Exists() {
+		// Whatever else keeps it from starting, it would come back without its data.
+		if faulty != nil && !m.MayVote() {
+			m.SetProblem(o.lostDisk(m, faulty))
+		}
+		return
+	}
+	// A restored disk matters only once the member runs.
+	isOnlyRestored := faulty == nil && !m.Evidence.NeedsVM && m.Evidence.RestoredDisk() != nil
+	if m.Evidence.Token != "" && !isOnlyRestored {
+		m.SetProblem(problem.New(problem.AwaitingConfirmation, "it waits for its VM or disks, or for a confirmation", "see the Progressing condition"))
+		return
+	}
+	if faulty != nil {
+		m.SetProblem(o.lostDisk(m, faulty))
+	}
+}
+
+// missingClaim returns the real problem of a member that lacks a claim, which KubeVirt reports as a lack of nodes.
+func (o *Objects) missingClaim(m *Member) problem.Problem {
+	if !m.Unschedulable {
+		return problem.None
+	}
+	if d := m.Evidence.Faulty(); d != nil && d.Fault != member.Replaced {
+		return o.lostDisk(m, d)
+	}
+	if claimNotFound.MatchString(m.SchedulerMessage()) {
+		return problem.New(problem.PVCNotFound, text.Excerpt(m.SchedulerMessage()), seeEvents)
+	}
+	return problem.None
+}
