@@ -63,9 +63,9 @@ func BenchmarkTimeAddedToAMaintenanceOfThreeHosts(b *testing.B) {
 			require.Len(b, at, 4)
 			guestTime += at[1].Sub(at[0]) + at[3].Sub(at[2])
 		}
-		added := 100 * (total - guestTime).Seconds() / guestTime.Seconds()
+		added := (total - guestTime) / time.Duration(len(hosts))
 		b.ReportMetric(guestTime.Seconds(), "guests-s")
-		b.ReportMetric(added, "added-%")
-		require.LessOrEqual(b, added, 5.0, "%s total, %s guest time", total, guestTime)
+		b.ReportMetric(added.Seconds(), "added-s/node")
+		require.LessOrEqual(b, added, 2*time.Second, "%s total, %s guest time", total, guestTime)
 	}
 }
