@@ -30,6 +30,7 @@ var (
 	blockedMetric = newDesc("control_plane_drain_blocked", "1 if a drain of one of its nodes would wait, else 0. The reason is that of the condition Drainable.",
 		namespaceLabel, planeLabel, "reason")
 	waitingMetric = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
+	etcdMetric    = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
 
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
 	phaseMetric        = newDesc("host_maintenance_phase", "Always 1, labeled with the phase of the HostMaintenance.", "maintenance", "phase")
@@ -45,7 +46,7 @@ type collector func(chan<- prometheus.Metric)
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
 		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric, waitingMetric,
-		maintenancesMetric, phaseMetric, stepMetric,
+		etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -80,6 +81,9 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		out.set(healthyMetric, g.Count((*quorum.Member).Healthy), g.Namespace, g.Name)
 		out.set(quorumMetric, g.Quorum(), g.Namespace, g.Name)
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
+		if g.IsInstalled() {
+			out.set(etcdMetric, oneIf(g.Unverified == ""), g.Namespace, g.Name)
+		}
 		reason, blocker := g.CheckNodes()
 		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)
 		waiting := 0

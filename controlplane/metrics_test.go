@@ -77,7 +77,7 @@ func TestMetricsNameEachControlPlane(t *testing.T) {
 		"control_plane_state prod cp2 NotInstalled": 0, "control_plane_state prod cp2 Healthy": 0, "control_plane_state prod cp2 Unknown": 0,
 		"control_plane_state prod cp2 QuorumHeld": 0, "control_plane_state prod cp2 QuorumLost": 0, "control_plane_state prod cp2 Stopped": 1,
 		"control_plane_desired_members prod cp2": 1, "control_plane_healthy_members prod cp2": 0, "control_plane_quorum_members prod cp2": 1,
-		"control_plane_failed_members prod cp2": 0, "control_plane_guarded prod cp2": 0,
+		"control_plane_failed_members prod cp2": 0, "control_plane_guarded prod cp2": 0, "control_plane_etcd_verified prod cp2": 0,
 		"control_plane_drain_blocked prod cp2 NoMemberBlocked": 0, "control_plane_waiting_drains prod cp2": 0,
 	}, managed, unmanaged)
 }
@@ -92,7 +92,7 @@ func TestMetricsShowAHealthyControlPlaneThatBlocksDrains(t *testing.T) {
 			builder.WithObjects(node)
 		}
 		require.Subset(t, scrape(t, builder.Build()), map[string]float64{
-			"control_plane_state prod cp1 Healthy": 1, "control_plane_failed_members prod cp1": 0,
+			"control_plane_state prod cp1 Healthy": 1, "control_plane_etcd_verified prod cp1": 0, "control_plane_failed_members prod cp1": 0,
 			"control_plane_drain_blocked prod cp1 MemberCannotRestart": 1, "control_plane_waiting_drains prod cp1": want,
 		})
 	}

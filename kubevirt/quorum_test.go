@@ -84,7 +84,8 @@ func observeMembers(states ...string) (*quorum.Objects, *quorum.Group) {
 		m.VM.Annotations[record.MemberAnnotation] = record.MemberReport{
 			VM: string(m.VM.UID), VMI: string(m.Instance), ControlPlane: g.Name, Members: []string{"prod-0", "prod-1", "prod-2"},
 			Established: g.State() != quorum.NotInstalled,
-			Phase:       record.MemberPhase(m.Phase).Counted(record.Guest{Installed: m.Installed, Failing: m.Failing, Unknown: m.Unknown}),
+			Phase:       m.CountedPhase(),
+			Quorum:      map[quorum.State]record.TargetQuorum{quorum.Held: record.TargetQuorumHeld, quorum.Unknown: record.TargetQuorumUnknown}[g.State()],
 			Stabilizing: m.Stabilizing(),
 		}.String()
 		if m.Installed {
@@ -171,7 +172,9 @@ func TestControllerWarningAndRefusalAgreeOnQuorum(t *testing.T) {
 	check := func(t *testing.T, first, second, third string) {
 		holds := slices.Contains(voting, second) && slices.Contains(voting, third)
 		_, afterwards := observeMembers(off, second, third)
-		works := holds || second == "stabilizing" && third == "healthy"
+		// The target cluster has found nothing wrong with these.
+		hasWorkingEtcd := []string{"stabilizing", "hung", "migrating+hung", "halted"}
+		works := holds || slices.Contains(hasWorkingEtcd, second) && third == "healthy"
 		require.Equal(t, works, afterwards.State() == quorum.Held, "the controller's count without the member")
 
 		objects, group := observeMembers(first, second, third)
@@ -194,4 +197,16 @@ func TestControllerWarningAndRefusalAgreeOnQuorum(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestServerBelievesTheTargetClusterOnlyWhileTheMembersAreAsReported(t *testing.T) {
+	t.Parallel()
+	objects, _ := observeMembers("healthy", "hung", "hung")
+	published, refused := askServer(t, objects)
+	require.Equal(t, redfish.QuorumHeld, published.Quorum)
+	require.True(t, refused, "it permits no reset")
+
+	objects.Instances = objects.Instances[:1]
+	published, _ = askServer(t, objects)
+	require.Equal(t, redfish.QuorumLost, published.Quorum)
 }

@@ -18,7 +18,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
@@ -71,7 +70,7 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 		d.Blocker = d.Problem.String()
 	}
 	if d.Member != nil && !r.dryRun {
-		g.record(d, request.UserInfo.Username)
+		g.record(ctx, d, request.UserInfo.Username)
 	}
 	switch {
 	case !d.Problem.Exists():
@@ -202,23 +201,6 @@ func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, d
 		gate.Client = client.NewDryRunClient(gate.Client)
 	}
 	return gate.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, vmi, false)
-}
-
-func (g *guard) recordFailure(r removal, err error) {
-	g.failures.Inc()
-	g.logger.Error("failed to evaluate eviction", "namespace", r.pod.Namespace, "pod", r.pod.Name, "err", err)
-}
-
-func (g *guard) record(d eviction.Decision, user string) {
-	outcome, reason := "allowed", d.Blocker
-	if d.Problem.Exists() {
-		outcome = "refused"
-	} else if d.Group.Overridden(d.Member) {
-		outcome, reason = "overridden", d.Member.Override.String()+"; evicted by "+user+" although "+d.Group.Blocker(d.Member)
-		hosting.RecordEvent(g.recorder, d.Member.VMI, corev1.Event{Type: corev1.EventTypeWarning, Reason: "EvictionOverridden", Message: reason})
-	}
-	g.evictions.WithLabelValues(outcome).Inc()
-	g.logger.Info("eviction", "namespace", d.Group.Namespace, "member", d.Member.Name, "user", user, "outcome", outcome, "reason", reason)
 }
 
 // deny omits Retry-After: client-go would retry ten times silently before the drain printed the reason.

@@ -178,10 +178,10 @@ func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 	c := newCluster(t, planes...)
 	require.Contains(t, c.review("cp1/prod-1", "{}"), "prod-2 of prod is unhealthy")
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "prod-2 of prod is unhealthy")
+	c.recorder = events.NewFakeRecorder(9) // without the Events of those refusals
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 	require.Equal(t, "Warning EvictionOverridden override by admin until 2026-01-01T03:00:00Z: kernel update; "+
-		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected; "+
-		"if the guest hangs, restart it with `kubevirt-redfish rolling-restart prod --member prod-2 -n cp1`, and otherwise check that the guest has booted and runs qemu-guest-agent", <-c.recorder.Events)
+		"evicted by drainer although member prod-2 of prod is unhealthy: guest agent not connected", <-c.recorder.Events)
 	c.now = c.now.Add(time.Hour)
 	require.Contains(t, c.review("cp1/prod-0", "{}"), "prod-2 of prod is unhealthy")
 }
@@ -278,4 +278,37 @@ func TestMembershipComesFromTheVM(t *testing.T) {
 	c := newCluster(t, o)
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
+}
+
+func TestRefusedEvictionLeavesAnEventThatDoesNotChangeWithTime(t *testing.T) {
+	for _, isManaged := range []bool{true, false} {
+		o := fixture.ControlPlane("cp1")
+		o.Machines[0].Annotations[markers.Guard] = "true"
+		o.Instances[0].Status.Phase = kubevirtv1.Scheduled
+		c := newCluster(t, o)
+		if !isManaged {
+			require.NoError(t, c.Delete(t.Context(), o.Plane))
+		}
+		require.NotEmpty(t, c.review("cp1/prod-1", dryRun))
+		require.Empty(t, c.recorder.Events)
+
+		first := c.review("cp1/prod-1", "{}")
+		c.now = c.now.Add(time.Minute)
+		require.NotEqual(t, first, c.review("cp1/prod-1", "{}"))
+		require.Len(t, c.recorder.Events, 2)
+		event := <-c.recorder.Events
+		require.Regexp(t, `^Warning EvictionRefused .*prod-1 from host-1 \(\w+\): member prod-0 of prod is pending`, event)
+		require.Equal(t, event, <-c.recorder.Events, "the recorder merges equal Events")
+	}
+}
+
+func TestEventOfARefusalDescribesNoOtherTenant(t *testing.T) {
+	own, other := fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2")
+	own.Hosts["host-0"].Spec.Unschedulable = true
+	other.Instances[2].Status.Conditions = nil
+	c := newCluster(t, own, other)
+	require.Contains(t, c.review("cp1/prod-0", "{}"), "cp2")
+	event := <-c.recorder.Events
+	require.Contains(t, event, "(AwaitingTurn)")
+	require.NotRegexp(t, "cp2|prod-2", event)
 }

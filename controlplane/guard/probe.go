@@ -18,7 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// The API server calls the guard before it looks for the pod, so probePod does not exist.
+// The API server calls the guard before it looks for the pod, so probePod does not exist. probeReply is a token that
+// released commands and guards exchange too, so it must not change.
 const (
 	probePod   = "virt-launcher-guard-probe"
 	probeReply = "the eviction guard is reachable"

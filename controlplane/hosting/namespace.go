@@ -1,6 +1,7 @@
 package hosting
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -54,6 +55,11 @@ func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *
 
 // limitToRecorded makes m no healthier than the controller, which sees more, last found it.
 func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.MemberStatus) {
+	// Only the nodes show why it has none.
+	if m.Unschedulable {
+		m.SetProblem(cmp.Or(recordedProblem(recorded), problem.FromText("no node is available")))
+		return
+	}
 	if recorded == nil {
 		isConnected := g.Target != nil && !quorum.VerdictOf(m.VM).NotConnected
 		if m.Healthy() && isConnected {
@@ -63,8 +69,18 @@ func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.Membe
 	}
 	mayBeWorse := m.Healthy() || recorded.Phase == v1alpha1.MemberLost
 	if recorded.Phase != m.Phase && mayBeWorse {
-		setPhase(m, recorded.Phase, problem.FromText(recorded.Message))
+		setPhase(m, recorded.Phase, recordedProblem(recorded))
 	}
+}
+
+// recordedProblem has the whole message as its detail. recorded may be nil.
+func recordedProblem(recorded *v1alpha1.MemberStatus) problem.Problem {
+	if recorded == nil {
+		return problem.None
+	}
+	p := problem.FromText(recorded.Message)
+	p.Cause = cmp.Or(problem.Cause(recorded.Cause), p.Cause)
+	return p
 }
 
 func setPhase(m *quorum.Member, phase v1alpha1.MemberPhase, p problem.Problem) {

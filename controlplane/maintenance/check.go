@@ -182,6 +182,9 @@ func risks(g *quorum.Group) (all []string) {
 	if g.Obstacle != "" {
 		all = append(all, g.Obstacle)
 	}
+	if g.OtherNodes.Warning.Exists() {
+		all = append(all, g.OtherNodes.Warning.String())
+	}
 	if len(g.Budgets) == 0 {
 		all = append(all, "no PodDisruptionBudget protects it")
 	}

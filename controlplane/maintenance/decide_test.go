@@ -44,7 +44,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 	}{
 		"Running/Queued: paused": {checking, func(s *state) { s.Spec.Paused = true }},
 		"EndTurn: ":              {checking, func(s *state) { s.leaseHolder = "m"; setPeerPhase(s, "Off") }},
-		"Failed/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off; power it on, or install it if it is new": {checking, func(s *state) {
+		"Failed/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: in namespace cp1, member prod-1 of prod is off; power it on": {checking, func(s *state) {
 			s.Spec.Timeouts.Check = "1h"
 			setPeerPhase(s, "Off")
 		}},

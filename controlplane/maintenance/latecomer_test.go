@@ -131,7 +131,7 @@ func TestStuckDrainDoesNotKeepAnotherControlPlaneShortOfAMember(t *testing.T) {
 	r = newStuckDrain(func(east, west *quorum.Objects) {
 		makeUnschedulable(west, 0)
 		east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
-		east.Instances[1].DeletionTimestamp, east.Instances[1].Finalizers = &metav1.Time{Time: fixture.Started}, []string{"kubevirt.io/test"}
+		east.Instances[1].DeletionTimestamp, east.Instances[1].Finalizers = &metav1.Time{Time: fixture.Started.Add(time.Hour)}, []string{"kubevirt.io/test"}
 	})
 	resolveOnce(t, r)
 	require.Empty(t, resolveOnce(t, r), "a drain that only waits for a restart continues by itself")

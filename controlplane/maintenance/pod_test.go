@@ -15,5 +15,5 @@ func TestMemberWhosePodLacksTheLabelStillWaitsForQuorum(t *testing.T) {
 	s.Groups[0].Members[1].Phase = v1alpha1.MemberOff
 	d := s.removePod(&s.pods[0])
 	require.Empty(t, d.verb)
-	require.Equal(t, "cp1/prod-0 is waiting: member prod-1 of prod is off; power it on, or install it if it is new", d.reason)
+	require.Equal(t, "cp1/prod-0 is waiting: member prod-1 of prod is off; power it on", d.reason)
 }

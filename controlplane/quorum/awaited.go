@@ -32,10 +32,14 @@ func (h Hosts) AwaitedNodes(g *Group, m *Member) []string {
 // whatever else is cordoned.
 func (h Hosts) Drained(g *Group, m *Member) bool {
 	if m.Phase == v1alpha1.MemberStopping {
-		return h.Cordoned(m.Host) && !h.OutOfService(m.Host)
+		return m.isInTransit() && h.Cordoned(m.Host) && !h.OutOfService(m.Host)
 	}
-	failed := h.vacantNodes(g, m, func(name string) bool { return h.hasFailed(name, g.observedAt) })
-	return len(failed) == 0 && h.Awaited(g, m)
+	return len(h.failedNodes(g, m)) == 0 && h.Awaited(g, m)
+}
+
+// failedNodes returns those on which an unschedulable member could otherwise run.
+func (h Hosts) failedNodes(g *Group, m *Member) []string {
+	return h.vacantNodes(g, m, func(name string) bool { return h.hasFailed(name, g.observedAt) })
 }
 
 // hasFailed gives a node time to reboot only if it is closed, because nobody has planned for any other to go down.

@@ -10,6 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -97,4 +98,29 @@ func TestRemedyForAnIOErrorIsToRepairTheStorage(t *testing.T) {
 	g := quorum.Observe(o, observedAt)
 	require.Contains(t, g.Blocker(g.Members[1]), "paused after an I/O error; repair its storage")
 	require.False(t, g.Members[0].Hangs())
+}
+
+func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
+	own := cordon("host-0")
+	held := func(o *quorum.Objects) {
+		o.Hosts["host-0"].Annotations = map[string]string{markers.CordonedBy: "kernel"}
+	}
+	for want, edits := range map[string][]edit{
+		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":               {own},
+		"host-0, which HostMaintenance kernel has cordoned; .*release host-0`$": {own, held},
+		"host-0, which is not ready during its maintenance; wait":               {own, notReadyFor(time.Minute)},
+		"host-0, which has the taint of a drain; .*end that maintenance$":       {taint("host-0", "medik8s.io/drain")},
+		"host-0, which has failed; repair that node$":                           {notReadyFor(time.Minute)},
+		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":       {own, localDisk},
+		"its disks are on host-0, which has failed; .*replace the member$":      {notReadyFor(time.Minute), localDisk},
+		"its disks are on host-0, which does not take it; see .*Events":         {localDisk},
+		"no node is available; see .*Events":                                    nil,
+		"no node is available; add a node":                                      {taint("host-0", "other-team")},
+	} {
+		o := withPendingMember()
+		for _, change := range edits {
+			change(o)
+		}
+		require.Regexp(t, want, quorum.Observe(o, observedAt).NodeBlocker("host-1"))
+	}
 }

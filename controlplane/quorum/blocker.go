@@ -70,7 +70,7 @@ func (g *Group) restartBlocker(m *Member) *blocker {
 	}
 	b := g.phaseBlocker(m)
 	if b == nil {
-		return cmp.Or(g.nextStartBlocker(m), g.pdbBlocker())
+		return cmp.Or(g.voterBlocker(m), g.nextStartBlocker(m), g.pdbBlocker())
 	}
 	// Whoever allows downtime also bypasses the PDBs, but still expects the member to come back.
 	if g.acceptsDowntime(b) {
@@ -204,7 +204,7 @@ func (g *Group) blockerInItsTurn(m *Member) *blocker {
 	if m.Override != nil {
 		return nil
 	}
-	return cmp.Or(g.nextStartBlocker(m), g.tolerationBlocker(m))
+	return cmp.Or(g.voterBlocker(m), g.nextStartBlocker(m), g.tolerationBlocker(m))
 }
 
 // CheckNodes is [Group.CheckNode] for all its nodes, with the reason of the condition [v1alpha1.Drainable]. It prefers a

@@ -42,10 +42,10 @@ func (m *Member) triesNetworkOnce() bool {
 // bootDoubt explains Disc.
 func (m *Member) bootDoubt() problem.Problem {
 	detail := "may be running from the inserted ISO"
-	remedy := "after the installation, run `kubevirt-redfish connect` or eject the ISO"
+	remedy := "after the installation, eject the ISO"
 	if m.triesNetworkOnce() {
 		detail = "may have booted from the network"
-		remedy = "after the installation, run `kubevirt-redfish connect` or restart the VM"
+		remedy = "after the installation, run `kubevirt-redfish connect`"
 	}
 	return problem.New(problem.InstallerMayBeRunning, detail, remedy)
 }

@@ -39,7 +39,9 @@ func (d Drains) Check(g *Group, m *Member) problem.Problem {
 	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m)
 	mayGoOutOfTurn := m.Override.IsUnconditional() || mayRecoverElsewhere
 	if b := d.nodeBlocker(m.Host); b != nil && !mayGoOutOfTurn {
-		return b.explain(d.Now).Prefixed("the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", ")
+		other := b.explain(d.Now)
+		detail := "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + other.Detail
+		return problem.New(problem.AwaitingTurn, detail, other.Remedy)
 	}
 	return d.checkLatecomers(m)
 }

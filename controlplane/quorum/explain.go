@@ -15,12 +15,12 @@ const justWait = "wait until it is healthy"
 // phaseProblems complete a member's problem that has no cause or no remedy of its own.
 var phaseProblems = map[v1alpha1.MemberPhase]problem.Problem{
 	v1alpha1.MemberMissing:    problem.New(problem.VMMissing, "", "see the Provisioned and Progressing conditions"),
-	v1alpha1.MemberOff:        problem.New(problem.PoweredOff, "", "power it on, or install it if it is new"),
+	v1alpha1.MemberOff:        problem.New(problem.PoweredOff, "", "power it on"),
 	v1alpha1.MemberPending:    problem.New(problem.Pending, "", justWait),
 	v1alpha1.MemberStopping:   problem.New(problem.Stopping, "", justWait),
 	v1alpha1.MemberMigrating:  problem.New(problem.Migrating, "", justWait),
 	v1alpha1.MemberInstalling: {Remedy: "wait until the installation has finished"},
-	v1alpha1.MemberStalled:    {Remedy: "its installation has timed out, so repair or reinstall it"},
+	v1alpha1.MemberStalled:    {Remedy: "its installation has timed out, so look at its console"},
 	v1alpha1.MemberUnhealthy:  {Remedy: "check its etcd, API server and kubelet in the target cluster"},
 	v1alpha1.MemberUnknown:    {Remedy: "restore the controller's access to the target cluster"},
 }
@@ -65,9 +65,9 @@ func (g *Group) Explain(m *Member, now time.Time) problem.Problem {
 		return problem.New(problem.Evicting, detail, justWait)
 	case m.isStranger:
 		return problem.New(problem.NotAMember, detail,
-			"it only has the control plane's label, as a clone does, so stop it or remove the label "+markers.Cluster+" from its VM and VMI")
+			"it only has the control plane's label, as a clone does, so remove the label "+markers.Cluster+" from its VM and VMI")
 	case m.Healthy():
-		return problem.New(problem.TargetUpdating, detail, "wait until the target cluster has finished its update, or uncordon the node there")
+		return problem.New(problem.TargetUpdating, detail, "unless the target cluster is updating, uncordon the node there")
 	default:
 		return problem.New(cmp.Or(m.Cause(), problem.Unspecified), detail, g.remedy(m))
 	}
@@ -80,25 +80,43 @@ func (g *Group) remedy(m *Member) string {
 	if m.Phase == v1alpha1.MemberUnhealthy && m.failsGuestCheck() {
 		return g.guestRemedy(m)
 	}
+	needsInstaller := m.Evidence != nil && m.Evidence.Data == v1alpha1.DataBlank && !g.hasImage
+	if m.Phase == v1alpha1.MemberOff && needsInstaller {
+		return "install it"
+	}
 	return cmp.Or(phaseProblems[m.Phase].Remedy, justWait)
 }
 
-// guestRemedy names the restart first, because it is the commonest repair, unless the member would not come back from it.
+// guestRemedy is for a guest that does not respond. Only the target cluster can tell a hang from a stopped agent.
 func (g *Group) guestRemedy(m *Member) string {
-	check := "check the guest and its readiness probe"
+	repair := "check the guest's readiness probe"
 	if m.Cause() == problem.AgentDisconnected {
-		check = "check that the guest has booted and runs qemu-guest-agent"
+		repair = "start qemu-guest-agent in the guest"
+	}
+	if m.EtcdWorks() {
+		return "its etcd works, so " + repair
+	}
+	if m.targetCheck == targetReportsUp {
+		return "the target cluster reports it as ready, so " + repair
 	}
 	if p := m.RestartProblem(); p.Exists() {
-		return check + "; if it hangs, a restart would not restore it: " + p.String()
+		return "a restart would not restore it: " + p.String()
 	}
-	command := "power restart --force vm/" + m.Name
-	if g.Managed && !g.OutOfScope && g.phaseBlocker(m) == nil { // otherwise the rollout would wait for other members
-		command = "rolling-restart " + g.Name + " --member " + m.Name
-	}
-	remedy := "if the guest hangs, restart it with `kubevirt-redfish " + command + " -n " + g.Namespace + "`, and otherwise " + check
 	if restarted := m.Evidence.Previous.RestartedInstance; restarted != "" && restarted != m.Instance {
-		return remedy + "; the controller has restarted it once, so it may have to be replaced"
+		return "the controller has restarted it once without success, so look at its console"
 	}
-	return remedy
+	if m.isCertainlyDown() {
+		return "the guest hangs, so restart it with " + g.restartCommand(m)
+	}
+	return "if the guest hangs, restart it with " + g.restartCommand(m) + ", and otherwise " + repair
+}
+
+// restartCommand prefers the rollout, which checks quorum once more, unless that would wait.
+func (g *Group) restartCommand(m *Member) string {
+	hasRollout := g.Managed && !g.OutOfScope
+	rolloutWaits := m.isCordoned || g.restartBlocker(m) != nil
+	if hasRollout && !rolloutWaits {
+		return "`kubevirt-redfish rolling-restart " + g.Name + " --member " + m.Name + " -n " + g.Namespace + "`"
+	}
+	return "`kubevirt-redfish power restart --force vm/" + m.Name + " -n " + g.Namespace + "`"
 }

@@ -25,6 +25,8 @@ type Group struct {
 	Target *v1alpha1.Target
 	// Unverified is why the members' health says nothing about etcd, or "".
 	Unverified string
+	// OtherNodes is zero unless a target cluster is connected, and its last check is current.
+	OtherNodes OtherNodes
 	// Budgets names the PDBs that select its members.
 	Budgets []string
 	// Budgeted is true if one of them lets only one member go at a time, which it does without the guard.
@@ -33,6 +35,8 @@ type Group struct {
 	Obstacle string
 
 	pdbProblem problem.Problem
+	// hasImage is true if new members need no installer.
+	hasImage bool
 	// until is when something other than a member's phase expires, or the zero time.
 	until time.Time
 	// observedAt is the time that was passed to [Observe].
@@ -72,9 +76,7 @@ func (g *Group) countLabeled(match func(*Member) bool) (n int) {
 }
 
 // Size returns the actual or intended etcd cluster size.
-func (g *Group) Size() int {
-	return g.Count(func(m *Member) bool { return m.Phase != v1alpha1.MemberLeaving })
-}
+func (g *Group) Size() int { return g.Count((*Member).IsCounted) }
 
 // Quorum returns how many members etcd needs.
 func (g *Group) Quorum() int { return record.Majority(g.Size()) }
@@ -96,38 +98,55 @@ const (
 	Unknown      State = v1alpha1.ReasonUnknown
 )
 
-// State returns the current state. A migrating member cannot be evicted, but it keeps running.
+// State returns what is known about etcd's quorum. It is for reports, and no blocker depends on it.
 func (g *Group) State() State {
+	if g.Count((*Member).Healthy) == g.Size() && !g.HasFailingVoter() {
+		return Healthy
+	}
 	state := g.tally().State()
 	switch {
-	case g.Count((*Member).Healthy) == g.Size():
-		return Healthy
-	case state == record.QuorumHeld:
-		return Held
 	case state == record.QuorumNotEstablished:
 		return NotInstalled
-	case state == record.QuorumUnknown:
-		return Unknown
 	case g.isStopped():
 		return Stopped
+	case state == record.QuorumHeld:
+		return Held
+	case state == record.QuorumUnknown, g.mayHaveKeptQuorum():
+		return Unknown
 	default:
 		return Lost
 	}
 }
 
+// tally leaves out the other Nodes that fail. They may have left etcd, and if they cost it its quorum, the target cluster
+// stops answering.
 func (g *Group) tally() record.Tally {
 	installed := g.Count(func(m *Member) bool { return m.Installed })
-	return record.Tally{
-		Members:     g.Size(),
-		Voting:      g.Count((*Member).votes),
-		Unknown:     g.Count(func(m *Member) bool { return m.CountedPhase() == record.MemberUnknown }),
-		Starting:    g.Count(func(m *Member) bool { return m.Phase == v1alpha1.MemberStarting }),
-		Stabilizing: g.Count((*Member).Stabilizing),
-		Established: installed >= g.Quorum(),
+	t := record.Tally{Members: g.Size() + g.OtherNodes.Working, Working: g.OtherNodes.Working, Established: installed >= g.Quorum()}
+	for _, m := range g.Members {
+		if !m.IsCounted() {
+			continue
+		}
+		phase := m.CountedPhase()
+		switch {
+		case phase.Votes():
+			t.Voting++
+		case m.Stabilizing(), m.EtcdWorks():
+			t.Working++
+		case phase == record.MemberUnknown:
+			t.Unknown++
+		case phase == record.MemberStarting:
+			t.Starting++
+		}
 	}
+	return t
 }
 
-func (m *Member) votes() bool { return m.CountedPhase().Votes() }
+// IsInstalled reports whether there should be a target cluster by now. Stalled members count, because guests without an
+// agent stay in that phase until it is connected.
+func (g *Group) IsInstalled() bool {
+	return g.Count(func(m *Member) bool { return m.Installed || m.Phase == v1alpha1.MemberStalled }) >= g.Quorum()
+}
 
 // CountedPhase returns the phase by which the member counts towards quorum.
 func (m *Member) CountedPhase() record.MemberPhase {

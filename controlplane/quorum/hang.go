@@ -1,33 +1,9 @@
 package quorum
 
 import (
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
-
-// targetCheck is the target cluster's part in telling whether a guest hangs.
-type targetCheck int
-
-const (
-	targetNotConnected targetCheck = iota
-	// targetDoubts means that it gives no conclusive answer.
-	targetDoubts
-	targetReportsUp
-	targetReportsDown
-)
-
-func checkOf(verdict *Verdict, instance types.UID) targetCheck {
-	switch {
-	case !verdict.problem().Exists():
-		return targetReportsUp
-	case verdict.findsFault(instance) && !verdict.Inconclusive:
-		return targetReportsDown
-	default:
-		return targetDoubts
-	}
-}
 
 // failsGuestCheck reports whether a guest that is not paused, and runs on its own data, does not respond.
 func (m *Member) failsGuestCheck() bool {
@@ -47,7 +23,10 @@ func (g *Group) setHungSince(m *Member) {
 }
 
 // Hangs reports whether an installed member fails its guest checks, and is down in the target cluster if one is connected.
-func (m *Member) Hangs() bool { return !m.HungSince.IsZero() && m.targetCheck != targetDoubts }
+func (m *Member) Hangs() bool {
+	targetAgrees := m.targetCheck == targetNotConnected || m.targetCheck == targetReportsDown
+	return !m.HungSince.IsZero() && targetAgrees
+}
 
 // isCertainlyDown needs both the hosting and the target cluster to say so.
 func (m *Member) isCertainlyDown() bool { return m.Hangs() && m.targetCheck == targetReportsDown }

@@ -24,7 +24,7 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	if g.Target == nil {
 		return nil
 	}
-	verdict := VerdictOf(m.VM)
+	verdict := m.storedVerdict
 	if verdict.NotConnected {
 		return nil
 	}
@@ -62,7 +62,6 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	if !isConnected {
 		return
 	}
-	m.targetCheck = checkOf(verdict, m.Instance)
 	m.Updating = text.Excerpt(verdict.Updating)
 	m.Failing = verdict.findsFault(m.Instance)
 	// A guest that does not respond explains whatever the target cluster reports.
@@ -137,7 +136,6 @@ func (g *Group) unverified() string {
 // hasVerdict reports whether a member has a stored verdict that matches.
 func (g *Group) hasVerdict(match func(Verdict) bool) bool {
 	return slices.ContainsFunc(g.Members, func(m *Member) bool {
-		verdict := VerdictOf(m.VM)
-		return verdict.Version != 0 && match(verdict)
+		return m.storedVerdict.Version != 0 && match(m.storedVerdict)
 	})
 }

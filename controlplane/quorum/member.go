@@ -58,6 +58,8 @@ type Member struct {
 	WasHealthy bool
 	// HungSince is since when it has been unhealthy and has failed its guest checks, or zero. It persists in the status.
 	HungSince time.Time
+	// TransitSince is when the time limit for a pending, stopping or migrating member started, if the status must keep that.
+	TransitSince time.Time
 	// Installed and InstallingSince persist in the VirtualizedControlPlane's status.
 	Installed       bool
 	InstallingSince time.Time
@@ -72,6 +74,10 @@ type Member struct {
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
+	// isCordoned is true if its node is.
+	isCordoned bool
+	// storedVerdict is zero without a target. It may be out of date, or about an earlier VMI.
+	storedVerdict Verdict
 	// targetCheck is what the target cluster says about this VMI.
 	targetCheck targetCheck
 	// volumeAffinity is nil unless one of its disks has a node affinity, as far as that could be read.
@@ -203,16 +209,6 @@ func (m *Member) Stabilizing() bool { return m.Phase == v1alpha1.MemberStarting 
 
 // MayVote reports whether its etcd may be running, regardless of health checks.
 func (m *Member) MayVote() bool { return record.MemberPhase(m.Phase).MayVote() }
-
-// isInTransit reports whether the member is going down or coming back, and needs nobody's help for that.
-func (m *Member) isInTransit() bool {
-	switch m.Phase {
-	case v1alpha1.MemberStopping, v1alpha1.MemberStarting, v1alpha1.MemberMigrating:
-		return true
-	default:
-		return m.Evicting || m.inTransit
-	}
-}
 
 // isDown reports whether an installed member is known not to work and is not starting, or an installation has timed out.
 func (m *Member) isDown() bool {

@@ -6,6 +6,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -53,7 +54,12 @@ func (o *Objects) checkNextBoot(g *Group, m *Member) problem.Problem {
 			"set the VM's runStrategy to Always, which does not restart it")
 	}
 	if bootSequence(nextSpec(m)).BootsInstallerFirst() {
-		remedy := "clear its boot override with `kubevirt-redfish eject vm/" + m.Name + " -n " + o.Namespace + " --clear-override`, or give its disk the lowest bootOrder"
+		serverHasSetOrder := m.VM.Spec.Template.ObjectMeta.Annotations[record.BootRecordAnnotation] != ""
+		hasVirtualMedia := mediumOf(nextSpec(m), markers.CdDisk) == bootorder.AnyContent
+		remedy := "give its disk the lowest bootOrder"
+		if serverHasSetOrder || hasVirtualMedia {
+			remedy = "clear its boot override with `kubevirt-redfish eject vm/" + m.Name + " -n " + o.Namespace + " --clear-override`"
+		}
 		return problem.New(problem.BootsInstaller, "its next start would boot from CD or network", remedy)
 	}
 	// Without a spare node it waits for its own in any case.

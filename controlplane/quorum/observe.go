@@ -59,6 +59,9 @@ func Observe(o *Objects, now time.Time) *Group {
 	for _, m := range g.Members {
 		m.isStranger = o.Plane != nil && vmpolicy.IndexOf(o.Plane, m.Name) < 0
 		o.observeMember(m)
+		if g.Target != nil {
+			m.storedVerdict = VerdictOf(m.VM)
+		}
 	}
 	// The rest needs the nodes and the disks of all members.
 	g.until = o.assessDisks(g, timing.Stabilization, now)
@@ -74,6 +77,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		}
 	}
 	g.Unverified = g.unverified()
+	g.OtherNodes = o.readOtherNodes(g)
 	o.checkPDBs(g)
 	return g
 }
@@ -82,6 +86,7 @@ func Observe(o *Objects, now time.Time) *Group {
 func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 	now := g.observedAt
 	verdict := o.currentVerdict(g, m, now)
+	m.targetCheck = checkOf(verdict, m)
 	switch {
 	case m.Phase == "":
 		m.checkHealth(verdict, timing, now)
@@ -96,23 +101,11 @@ func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 	o.explainDisks(m)
 	if o.hasLeftEtcd(m) {
 		m.Phase = v1alpha1.MemberLeaving
+		m.Unschedulable = false
 		m.SetProblem(problem.None)
 	}
 	g.setHungSince(m)
-	o.setInTransit(g, m, timing.Start, now)
-}
-
-// setInTransit gives any guest the start timeout to become healthy, also one whose phase cannot show that it is starting.
-func (o *Objects) setInTransit(g *Group, m *Member, startTimeout time.Duration, now time.Time) {
-	if m.Phase == v1alpha1.MemberPending {
-		m.inTransit = !m.healthProblem.Exists() || o.Hosts.Awaited(g, m)
-		m.Until = sooner(m.Until, o.Hosts.nextRebootDeadline(g, m))
-		return
-	}
-	isUnproven := m.Phase == v1alpha1.MemberInstalling || m.Phase == v1alpha1.MemberUnknown && !m.WasHealthy
-	if started := m.Started.Add(startTimeout); isUnproven && now.Before(started) {
-		m.inTransit, m.Until = true, sooner(m.Until, started)
-	}
+	o.checkTransit(g, m, timing.Start)
 }
 
 // healthConfig returns spec.health or, if unmanaged, the defaults overridden by VM annotations.
@@ -120,6 +113,7 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 	if o.Plane != nil {
 		g.Managed = true
 		g.Guarded = true
+		g.hasImage = member.HasImage(o.Plane)
 		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}
@@ -203,17 +197,4 @@ func (o *Objects) Surplus(m *Member) bool { return o.Controls(m) && !Declared(o.
 func Declared(plane *v1alpha1.VirtualizedControlPlane, name string) bool {
 	index := vmpolicy.IndexOf(plane, name)
 	return index >= 0 && index < int(plane.Spec.Replicas)
-}
-
-// hasLeftEtcd also applies to a VM that Plane does not own, because counting it as a voter would let a real one go.
-func (o *Objects) hasLeftEtcd(m *Member) bool {
-	isBeyondReplicas := o.Plane != nil && vmpolicy.IndexOf(o.Plane, m.Name) >= int(o.Plane.Spec.Replicas)
-	if !isBeyondReplicas || m.VM == nil {
-		return false
-	}
-	if m.Evidence.Data == v1alpha1.DataBlank && m.Phase == v1alpha1.MemberOff { // it has never been an etcd member
-		return true
-	}
-	generation := VerdictOf(m.VM).Left
-	return m.VM.Annotations[markers.LeftEtcd] == "true" || generation != 0 && generation == o.Plane.Generation
 }

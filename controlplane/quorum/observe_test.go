@@ -19,7 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-const afterInstallation = "after the installation, run `kubevirt-redfish connect` or eject the ISO"
+const afterInstallation = "after the installation, eject the ISO"
 
 type edit = func(*quorum.Objects)
 
@@ -206,7 +206,7 @@ func TestRefusalDoesNotAskForANodeThatLocalDisksCouldNotUse(t *testing.T) {
 
 		o.Hosts["host-0"].Spec.Unschedulable = true
 		g = quorum.Observe(o, now)
-		require.Contains(t, g.Blocker(g.Members[1]), "uncordon the node")
+		require.Contains(t, g.Blocker(g.Members[1]), "kubectl uncordon host-0")
 	}
 }
 
@@ -256,7 +256,7 @@ func TestISOOnLocalStorageIsNamedAsTheObstacle(t *testing.T) {
 
 	o.PinnedClaims["prod-0-root"] = false
 	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}}}
-	require.Contains(t, quorum.Observe(o, now).Members[0].Problem, "no node is available; its ISO is on node-local storage")
+	require.Contains(t, quorum.Observe(o, now).Members[0].Problem, "no node is available, because its ISO is on node-local storage")
 }
 
 func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {

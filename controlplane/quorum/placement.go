@@ -3,22 +3,72 @@ package quorum
 import (
 	"regexp"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
 var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinity|volume node affinity conflict`)
 
-// placementProblem returns why an unschedulable member has no node.
+const seeScheduler = "see the scheduler's reason in the Events of its pod"
+
+// placementProblem returns why an unschedulable member has no node. The scheduler cannot say that, because it looks no
+// further at a node that is cordoned or not ready.
 func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
-	remedy := "uncordon the node that was drained before (release it if a HostMaintenance holds it), repair a lost one, or add a node"
 	if o.isPinnedByISO(m) {
-		return localISO.Prefixed("no node is available; ")
+		return localISO.Prefixed("no node is available, because ")
 	}
-	if host := o.Hosts.WithDisksOf(m); host != "" {
-		remedy = "its disks are on " + host + ", so bring that node back into service, or replace the member before you retire it"
-	} else if volumeAffinityConflict.MatchString(m.SchedulerMessage()) && !o.Hosts.Awaited(g, m) {
-		remedy = "it cannot be scheduled where its volumes' node affinity requires, so repair that node, free resources on it, or replace the member"
+	diskNode := o.Hosts.WithDisksOf(m)
+	needs := "it needs "
+	if diskNode != "" {
+		needs = "its disks are on "
+	}
+	if awaited := o.Hosts.AwaitedNodes(g, m); len(awaited) > 0 {
+		state, remedy := o.Hosts.describeMaintenance(awaited[0])
+		return problem.New(problem.NodeUnderMaintenance, needs+awaited[0]+", which "+state, remedy)
+	}
+	if failed := o.Hosts.failedNodes(g, m); len(failed) > 0 {
+		remedy := "repair that node"
+		if o.Hosts.Ready(failed[0]) {
+			remedy = "it is ready again, so remove its out-of-service taint"
+		} else if diskNode != "" {
+			remedy = "unless you can repair that node, replace the member"
+		}
+		return problem.New(problem.NodeFailed, needs+failed[0]+", which has failed", remedy)
+	}
+	if diskNode != "" || volumeAffinityConflict.MatchString(m.SchedulerMessage()) {
+		return localDisksProblem(diskNode)
+	}
+	remedy := "add a node on which it can run"
+	if o.Hosts.Spare(g, m) {
+		remedy = seeScheduler
 	}
 	return problem.New(problem.NoNode, "no node is available", remedy)
+}
+
+// localDisksProblem takes "" if the node of the disks is not known, as after its deletion.
+func localDisksProblem(node string) problem.Problem {
+	detail := "its disks are on " + node + ", which does not take it"
+	remedy := seeScheduler
+	if node == "" {
+		detail = "no node is available that matches its volumes' node affinity"
+		remedy = "unless such a node will be available again, replace the member"
+	}
+	return problem.New(problem.LocalDisks, detail, remedy)
+}
+
+// describeMaintenance says who keeps pods off the node, and what brings it back.
+func (h Hosts) describeMaintenance(name string) (state, remedy string) {
+	const whenDone = "when the work there is done, "
+	if !h.Ready(name) {
+		return "is not ready during its maintenance", "wait until that node has rebooted"
+	}
+	if maintenance := h[name].Annotations[markers.CordonedBy]; maintenance != "" {
+		return "HostMaintenance " + maintenance + " has cordoned", whenDone + "end any hold with `kubevirt-redfish release " + name + "`"
+	}
+	if nodedrain.HasMaintenanceTaint(h[name]) {
+		return "has the taint of a drain", whenDone + "end that maintenance"
+	}
+	return "is cordoned", whenDone + "run `kubectl uncordon " + name + "`"
 }

@@ -38,6 +38,8 @@ type Verdict struct {
 	BootID string `json:"bootID,omitempty"`
 	// Left is the spec generation at which this member was seen to have left etcd, or 0.
 	Left int64 `json:"left,omitempty"`
+	// OtherNodes is the same for all members. It is zero if the target cluster could not be queried.
+	OtherNodes OtherNodes `json:"otherNodes,omitzero"`
 	// Since is when Instance or Problem last changed.
 	Since time.Time `json:"since"`
 }
@@ -65,4 +67,11 @@ func printable(p problem.Problem) problem.Problem {
 func (v *Verdict) findsFault(instance types.UID) bool {
 	isAnswer := v != nil && !v.Unknown && v.Instance == instance
 	return isAnswer && v.problem().Exists()
+}
+
+// mayHaveVoted reports whether the target cluster has answered while the member had a VMI, and has not shown it to be down.
+func (v *Verdict) mayHaveVoted() bool {
+	hasAnswered := !v.Unknown && !v.NotConnected
+	wasDown := v.Instance == "" || v.problem().Exists() && !v.Inconclusive
+	return hasAnswered && !wasDown
 }

@@ -27,6 +27,7 @@ func (o *Objects) observeMember(m *Member) {
 	}
 	m.Instance = m.VMI.UID
 	m.Host = m.VMI.Status.NodeName
+	m.isCordoned = o.Hosts.Cordoned(m.Host)
 	launchers := o.findLaunchers(m)
 	migration := m.VMI.Status.MigrationState
 	hasActiveMigration := migration != nil && !migration.Completed && !migration.Failed

@@ -155,6 +155,7 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 		previous, _ := stored.(sightings)
 		p.liveness = livenessCheck{previous: previous, current: sightings{}, start: start, end: p.time}
 		p.results = p.state.judge(p.machines, group.Quorum(), p.liveness.observe)
+		p.otherNodes = p.state.judgeOtherNodes(group.Name, countedMachinesOf(group), p.liveness.observe)
 		r.sightings.Store(plane, p.liveness.current)
 	}
 	return p
@@ -206,6 +207,15 @@ func machinesOf(group *quorum.Group) []machine {
 		all[i] = machineOf(m)
 	}
 	return all
+}
+
+func countedMachinesOf(group *quorum.Group) (counted []machine) {
+	for _, m := range group.Members {
+		if m.IsCounted() {
+			counted = append(counted, machineOf(m))
+		}
+	}
+	return counted
 }
 
 func machineOf(m *quorum.Member) machine {

@@ -197,7 +197,7 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 			}
 			s.target = withFirstNode("", "", "second")
 			v := s.verdicts()[0]
-			require.Equal(t, quorum.Verdict{Version: 1, Instance: "second", BootID: "second", Since: s.time}, v)
+			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 1, Instance: "second", BootID: "second", Since: s.time}, v)
 		})
 	}
 }

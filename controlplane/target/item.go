@@ -8,9 +8,11 @@ import (
 // item holds the fields read from a Node, Pod, Lease, ConfigMap or OpenShift Etcd.
 type item struct {
 	Metadata struct {
-		Name        string
-		Annotations machineConfig
-		Labels      struct {
+		Name string
+		// The timestamps are text in UTC, which sorts by time.
+		CreationTimestamp, DeletionTimestamp string
+		Annotations                          machineConfig
+		Labels                               struct {
 			Hostname string `json:"kubernetes.io/hostname"`
 		}
 	}
@@ -24,6 +26,7 @@ type item struct {
 		LeaseDurationSeconds int32
 	}
 	Status struct {
+		Phase      string
 		Conditions []condition
 		Addresses  []struct{ Address string }
 		NodeInfo   struct{ SystemUUID, BootID, OSImage string }
@@ -39,7 +42,7 @@ type machineConfig struct {
 
 type container struct{ ReadinessProbe *struct{} }
 
-type condition struct{ Type, Status, Message string }
+type condition struct{ Type, Status, Reason, Message string }
 
 func (i *item) condition(kind string) condition {
 	for _, c := range i.Status.Conditions {

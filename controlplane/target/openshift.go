@@ -19,11 +19,25 @@ func (c *cluster) readOpenShift(ctx context.Context, s *snapshot) error {
 	if err := s.tolerateDenial(c.get(ctx, "/api/v1/namespaces/openshift-etcd/pods?labelSelector=app%3Detcd", &s.pods)); err != nil {
 		return err
 	}
+	if err := s.tolerateDenial(c.get(ctx, "/api/v1/namespaces/openshift-etcd/pods?labelSelector=app%3Dguard", &s.guardPods)); err != nil {
+		return err
+	}
 	err := c.get(ctx, leasesIn+"openshift-etcd-operator/leases/openshift-cluster-etcd-operator-lock", &s.operatorLease)
 	if statusOf(err) == http.StatusNotFound { // old versions elect the operator through a ConfigMap
 		return nil
 	}
 	return s.tolerateDenial(err)
+}
+
+// checkGuardPod notices a hung etcd after about 20 s, where the probe of the etcd pod takes minutes. Only a pod that runs
+// has a probe to fail, and a cordoned node gets none.
+func (s *snapshot) checkGuardPod(node *item) result {
+	failsProbe := func(pod item) bool {
+		isProbing := pod.Status.Phase == "Running" && pod.Metadata.DeletionTimestamp == ""
+		return pod.Spec.NodeName == node.Metadata.Name && isProbing && !pod.isReady()
+	}
+	return faultIf(slices.ContainsFunc(s.guardPods.Items, failsProbe),
+		problem.New(problem.EtcdGuardNotReady, "its etcd guard pod in the target cluster is not ready", ""))
 }
 
 // operator returns the heartbeat of the etcd operator, or nil. It is one pod on a member, so every round of drains stops it.

@@ -36,7 +36,7 @@ func (s *snapshot) signals(name string, node *item) []signal {
 		// Others write these two, also when the member cannot: the controller manager, and the leader of etcd.
 		{result: nodeNotReady},
 		{result: notVoting},
-		{podNotReady, s.kubelet(name, node)},
+		{cmp.Or(podNotReady, s.checkGuardPod(node)), s.kubelet(name, node)},
 		{s.checkOperator(node), s.operator()},
 	}
 }
@@ -53,7 +53,14 @@ func (s *snapshot) showsEtcd() bool {
 		return node.condition(voterCondition).Status != "" || strings.HasPrefix(node.Status.NodeInfo.OSImage, "Talos ")
 	}
 	byNode, _ := s.apiServerRenewals()
-	tellsServersApart := len(byNode) >= max(1, len(s.nodes.Items)-1)
+	// A Node that is not ready fails anyway, and its Lease expires after an hour.
+	withoutLease := 0
+	for i := range s.nodes.Items {
+		if _, hasLease := byNode[s.nodes.Items[i].Metadata.Name]; !hasLease && s.nodes.Items[i].isReady() {
+			withoutLease++
+		}
+	}
+	tellsServersApart := len(byNode) > 0 && withoutLease <= 1
 	return slices.ContainsFunc(s.pods.Items, hasProbe) || tellsServersApart && slices.ContainsFunc(s.nodes.Items, usesOwnEtcd)
 }
 

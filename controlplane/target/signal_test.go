@@ -148,7 +148,7 @@ func TestReleasedConnectionKeepsItsChecks(t *testing.T) {
 		target      responses
 		key, broken string
 	}{
-		"OpenShift": {soundOpenShift.with("pods", denied).with(operatorLock, denied), "cluster", etcdStatus("2 of 3 members are available, prod-0 is unhealthy")},
+		"OpenShift": {soundOpenShift.with("pods", denied).with("guard pods", denied).with(operatorLock, denied), "cluster", etcdStatus("2 of 3 members are available, prod-0 is unhealthy")},
 		"kubeadm":   {kubeadm.with("leases", denied), "pods", etcdPods(withProbe, "False")},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -166,4 +166,25 @@ func TestVotersOfAStoppedOperatorLetNoMemberBeDeleted(t *testing.T) {
 	s := newTestEnv(t)
 	require.NotZero(t, s.settle(soundOpenShift.with("etcd-endpoints", "data: {b2: 192.0.2.2, c3: 192.0.2.3}"))[0].Left)
 	require.Zero(t, s.settle(s.target.with(operatorLock, operatorLease("old")))[0].Left)
+}
+
+// cluster-etcd-operator b4786ae33, pkg/operator/starter.go, points the probe of a guard pod at etcd's /readyz. In library-go
+// c56f4c30de58, pkg/operator/staticpod/controller/guard/manifests/guard-pod.yaml, it fails after three attempts of 5 s each.
+// guard_controller.go creates no pod on a cordoned node.
+func TestHungEtcdOnOpenShiftShowsInTheFirstCheckAfterItsGuardPodFails(t *testing.T) {
+	for name, c := range map[string]struct{ pod, want string }{
+		"ready":           {"{spec: {nodeName: prod-0}, status: {phase: Running, " + ready + "}}", allGood},
+		"its probe fails": {"{spec: {nodeName: prod-0}, status: {phase: Running}}", firstBad},
+		"missing":         {"", allGood},
+		"not started":     {"{spec: {nodeName: prod-0}, status: {phase: Pending}}", allGood},
+		"evicted":         {"{metadata: {deletionTimestamp: now}, spec: {nodeName: prod-0}, status: {phase: Running}}", allGood},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t)
+			s.settle(soundOpenShift)
+			s.target = soundOpenShift.with("guard pods", "items: ["+c.pod+"]")
+			require.Equal(t, c.want, summarize(s.verdicts()))
+			require.Equal(t, c.want == allGood, s.observe().DisruptionAllowed())
+		})
+	}
 }

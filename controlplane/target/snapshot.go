@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -13,6 +14,8 @@ type snapshot struct {
 	nodes struct{ Items []item }
 	// pods are those of etcd, if it runs in pods.
 	pods struct{ Items []item }
+	// guardPods probe the etcd of their node on OpenShift.
+	guardPods struct{ Items []item }
 	// nodeLeases has an entry for each node, which is empty if its Lease is missing. It is nil without permission.
 	nodeLeases map[string]*item
 	// apiServerLeases are not read on OpenShift.
@@ -30,7 +33,7 @@ var errTooManyMembers = &queryError{text: "target cluster reports too many membe
 
 const leasesIn = "/apis/coordination.k8s.io/v1/namespaces/"
 
-// readState makes five to seven requests, and one for each control plane node.
+// readState makes five to eight requests, and one for each control plane node.
 func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
@@ -51,7 +54,7 @@ func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
 }
 
 func (s *snapshot) isTooLarge() bool {
-	members := max(len(s.nodes.Items), len(s.pods.Items), len(s.voters.Data))
+	members := max(len(s.nodes.Items), len(s.pods.Items), len(s.guardPods.Items), len(s.voters.Data))
 	hasLongMessage := len(s.etcd.condition(membersAvailable).Message) > 100*maxMembers
 	hasManyLeases := len(s.apiServerLeases.Items) > 10*maxMembers // a Lease outlives its API server by an hour
 	return members > maxMembers || hasLongMessage || hasManyLeases
@@ -109,24 +112,39 @@ func (s *snapshot) tolerateDenial(err error) error {
 // machine identifies a member in the target cluster.
 type machine struct{ name, uuid string }
 
-// findNode matches by firmware UUID, then by name. It returns nil if neither matches.
-func (s *snapshot) findNode(m machine) (named *item) {
-	for i := range s.nodes.Items {
-		n := &s.nodes.Items[i]
-		if m.uuid != "" && strings.EqualFold(n.Status.NodeInfo.SystemUUID, m.uuid) {
-			return n
-		}
-		if shortName(n.Metadata.Name) == m.name {
-			named = n
-		}
-	}
-	return named
+func (m machine) hasUUIDOf(node *item) bool {
+	return m.uuid != "" && strings.EqualFold(node.Status.NodeInfo.SystemUUID, m.uuid)
 }
 
-// updating returns why the target cluster may be about to take the member down, or "". An etcd revision restarts one
+func (m machine) hasNameOf(node *item) bool { return shortName(node.Metadata.Name) == m.name }
+
+// findNode matches by firmware UUID, then by name. It returns nil if neither matches.
+func (s *snapshot) findNode(m machine) *item {
+	return cmp.Or(s.currentNode(m.hasUUIDOf), s.currentNode(m.hasNameOf))
+}
+
+// currentNode chooses among the matching Nodes. A replaced member can register under a new name, and its old Node remains.
+func (s *snapshot) currentNode(match func(*item) bool) (current *item) {
+	for i := range s.nodes.Items {
+		node := &s.nodes.Items[i]
+		if match(node) && (current == nil || supersedes(node, current)) {
+			current = node
+		}
+	}
+	return current
+}
+
+func supersedes(node, other *item) bool {
+	if node.isReady() != other.isReady() {
+		return node.isReady()
+	}
+	return node.Metadata.CreationTimestamp > other.Metadata.CreationTimestamp
+}
+
+// updating returns why the target cluster may be about to take the node down, or "". An etcd revision restarts one
 // member after another, so it applies to all.
-func (s *snapshot) updating(m machine) string {
-	switch node := s.findNode(m); {
+func (s *snapshot) updating(node *item) string {
+	switch {
 	case node == nil:
 		return ""
 	case node.Metadata.Annotations.State == "Working" || node.Metadata.Annotations.Desired != node.Metadata.Annotations.Current:

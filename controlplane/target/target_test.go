@@ -23,13 +23,17 @@ func kubeconfig(cluster, user string) []byte {
 }
 
 // responses maps the last path segment to a target's response, in YAML, or to "!" with a status and a body. The Leases of
-// nodes are under "lease of NAME" or else "node leases". NOW stands for a time that differs in each response.
+// nodes are under "lease of NAME" or else "node leases", and OpenShift's etcd guard pods under "guard pods".
+// NOW stands for a time that differs in each response.
 type responses map[string]string
 
 func (rs responses) to(r *http.Request) string {
 	body := rs[path.Base(r.URL.Path)]
 	if node, ok := strings.CutPrefix(r.URL.Query().Get("fieldSelector"), "metadata.name="); ok {
 		body = cmp.Or(rs["lease of "+node], rs["node leases"])
+	}
+	if r.URL.Query().Get("labelSelector") == "app=guard" {
+		body = cmp.Or(rs["guard pods"], "{}")
 	}
 	return strings.ReplaceAll(body, "NOW", "t"+rand.Text())
 }

@@ -42,9 +42,10 @@ type poll struct {
 	err           error
 	secretVersion string
 	machines      []machine
-	// liveness and results, by member, are empty unless state is valid.
-	liveness livenessCheck
-	results  map[string]result
+	// liveness, results (by member) and otherNodes are empty unless state is valid.
+	liveness   livenessCheck
+	results    map[string]result
+	otherNodes quorum.OtherNodes
 	// generation is that of the spec, or 0 if the control plane is unmanaged.
 	generation int64
 	time       time.Time
@@ -89,7 +90,8 @@ func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
 		v.Parts = f.problem
 		v.Inconclusive = f.severity == pending || f.severity == inconclusive
 	}
-	v.Updating = p.state.updating(m)
+	v.Updating = p.state.updating(p.state.findNode(m))
+	v.OtherNodes = p.otherNodes
 	v.BootID = p.state.bootID(m)
 	v.NodesOnly = !p.state.showsEtcd()
 	v.Limited = p.state.limited

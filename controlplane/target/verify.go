@@ -26,8 +26,10 @@ func Verify(ctx context.Context, server string, client *http.Client, group *quor
 	}
 	for i := range state.nodes.Items {
 		node := &state.nodes.Items[i]
-		if !slices.ContainsFunc(machinesOf(group), func(m machine) bool { return state.findNode(m) == node && !isOtherMachine(node, m) }) {
-			return fmt.Errorf("wrong cluster: its control plane node %.80q is not a member of %s", node.Metadata.Name, group)
+		owns := func(m machine) bool { return m.hasUUIDOf(node) || m.hasNameOf(node) && !isOtherMachine(node, m) }
+		if !slices.ContainsFunc(machinesOf(group), owns) {
+			return fmt.Errorf("wrong cluster: its control plane node %.80q is not a member of %s; "+
+				"if it is left from a scale-down, remove it from etcd and delete its Node", node.Metadata.Name, group)
 		}
 	}
 	return nil

@@ -18,12 +18,13 @@ func TestVerifyRejectsOtherClusters(t *testing.T) {
 		return "\n- {metadata: {name: " + name + "}, status: {nodeInfo: {systemUUID: '" + uuid + "'}}}"
 	}
 	for name, c := range map[string]struct{ nodes, want string }{
-		"same names":              {node("prod-0", "") + node("prod-1.example.com", ""), ""},
-		"same UUID":               {node("master-0", strings.ToUpper(machineOf(group.Members[0]).uuid)), ""},
-		"machine ID as UUID":      {node("prod-0", "0123456789abcdef0123456789abcdef"), ""},
-		"same name, another UUID": {node("prod-0", "01234567-89ab-cdef-0123-456789abcdef"), `node "prod-0" is not a member of cp/prod`},
-		"another node":            {node("prod-0", "") + node("master-1", ""), `node "master-1" is not a member`},
-		"hosted control plane":    {"", "no control plane nodes"},
+		"same names":               {node("prod-0", "") + node("prod-1.example.com", ""), ""},
+		"same UUID":                {node("master-0", strings.ToUpper(machineOf(group.Members[0]).uuid)), ""},
+		"machine ID as UUID":       {node("prod-0", "0123456789abcdef0123456789abcdef"), ""},
+		"same name, another UUID":  {node("prod-0", "01234567-89ab-cdef-0123-456789abcdef"), `node "prod-0" is not a member of cp/prod`},
+		"the old Node of a member": {node("old", machineOf(group.Members[0]).uuid) + node("new", machineOf(group.Members[0]).uuid), ""},
+		"another node":             {node("prod-0", "") + node("master-1", ""), `node "master-1" is not a member`},
+		"hosted control plane":     {"", "no control plane nodes"},
 	} {
 		config, err := clientcmd.RESTConfigFromKubeConfig(serve(t, new(openShift.with("nodes", "items:"+c.nodes))))
 		require.NoError(t, err)

@@ -86,9 +86,10 @@ const (
 // Reasons of the [Available] condition. The first that applies is set. Leaving members do not count. These are also the
 // states of a control plane in the metrics and in the output of the status command.
 const (
-	// ReasonHealthy is set, with status True, while all members are healthy.
+	// ReasonHealthy is set, with status True, while all members are healthy and no other etcd voter fails.
 	ReasonHealthy = "Healthy"
-	// ReasonQuorumHeld is set, with status True, while a quorum of members is installed, and passes every check or is migrating.
+	// ReasonQuorumHeld is set, with status True, while a quorum of members is installed, and passes every check, is migrating
+	// or has an etcd that the target cluster shows to work.
 	ReasonQuorumHeld = "QuorumHeld"
 	// ReasonNotInstalled is set, with status False, while less than a quorum of members is installed.
 	ReasonNotInstalled = "NotInstalled"
@@ -96,7 +97,7 @@ const (
 	// off, and they are a quorum.
 	ReasonStopped = "Stopped"
 	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, or on starting ones that
-	// do not pass their checks yet.
+	// do not pass their checks yet. It is also set if the target cluster answers although a majority of the members is down.
 	ReasonUnknown = "Unknown"
 	// ReasonQuorumLost is set, with status False, while a quorum of members is installed, but a majority is known to be down.
 	ReasonQuorumLost = "QuorumLost"
@@ -115,6 +116,9 @@ const (
 	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance. It is not
 	// set if a member could run on a node that has failed.
 	ReasonHostMaintenance = "HostMaintenance"
+	// ReasonEtcdVoterFailing is set while no member is degraded, but a control plane node of the target cluster that is not a
+	// member fails a check and may vote in etcd.
+	ReasonEtcdVoterFailing = "EtcdVoterFailing"
 	// ReasonMemberMissing is set while an installed member has no VM.
 	ReasonMemberMissing = "MemberMissing"
 	// ReasonMemberOff is set while an installed member is powered off.
@@ -143,7 +147,7 @@ const (
 	// ReasonNoMemberBlocked is set while a drain of any member's node could finish.
 	ReasonNoMemberBlocked = "NoMemberBlocked"
 	// ReasonMemberRestarting is set while drains would wait for a member that stops, starts, migrates or waits for a
-	// cordoned node.
+	// cordoned node, and is within its time limit.
 	ReasonMemberRestarting = "MemberRestarting"
 	// ReasonMemberInstalling is set while they would wait for an installation, which installTimeout limits.
 	ReasonMemberInstalling = "MemberInstalling"
@@ -151,6 +155,9 @@ const (
 	ReasonMemberUnavailable = "MemberUnavailable"
 	// ReasonTargetClusterUpdating is set while the target cluster updates a member, or has cordoned its node.
 	ReasonTargetClusterUpdating = "TargetClusterUpdating"
+	// ReasonEtcdVoterUnavailable is set while a control plane node of the target cluster that is not a member may vote in etcd,
+	// and is not known to work.
+	ReasonEtcdVoterUnavailable = "EtcdVoterUnavailable"
 	// ReasonDowntimeNotAllowed is set while the control plane has no member to spare, and spec.allowDowntime is not set.
 	ReasonDowntimeNotAllowed = "DowntimeNotAllowed"
 	// ReasonMemberCannotRestart is set while a member would not come back with its data on another node, for example
@@ -207,7 +214,7 @@ const (
 // Reasons of the [EtcdVerified] condition. Its status is False for all but the first.
 const (
 	// ReasonEtcdVerified is set when the last check of the target cluster would have noticed a failed etcd. It does not mean
-	// that etcd is healthy.
+	// that etcd is healthy. It has a message only if a control plane node is neither a member nor an etcd voter.
 	ReasonEtcdVerified = "EtcdVerified"
 	// ReasonAwaitingInstallation is set while no target cluster is connected, and less than a quorum of members is
 	// installed or stalled.

@@ -19,10 +19,11 @@ import (
 // +kubebuilder:printcolumn:name=Disruptions,type=integer,JSONPath=`.status.disruptionsAllowed`
 // +kubebuilder:printcolumn:name=Provisioned,type=string,JSONPath=`.status.conditions[?(@.type=="Provisioned")].status`
 // +kubebuilder:printcolumn:name=State,type=string,JSONPath=`.status.conditions[?(@.type=="Available")].reason`
-// +kubebuilder:printcolumn:name=Preflight,type=string,JSONPath=`.status.conditions[?(@.type=="PreflightPassed")].reason`
+// +kubebuilder:printcolumn:name=Preflight,type=string,JSONPath=`.status.conditions[?(@.type=="PreflightPassed")].reason`,priority=1
 // +kubebuilder:printcolumn:name=Hosts,type=string,JSONPath=`.status.conditions[?(@.type=="Placed")].message`,priority=1
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name=Progressing,type=string,JSONPath=`.status.conditions[?(@.type=="Progressing")].reason`
+// +kubebuilder:printcolumn:name=Progressing,type=string,JSONPath=`.status.conditions[?(@.type=="Progressing")].reason`,priority=1
+// +kubebuilder:printcolumn:name=Message,type=string,JSONPath=`.status.message`
 type VirtualizedControlPlane struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -313,7 +314,8 @@ type Health struct {
 	// Stabilization is how long a member must pass all checks before it is healthy.
 	// +kubebuilder:default="1m"
 	Stabilization Duration `json:"stabilization,omitempty"`
-	// StartTimeout is how long a guest may take to become ready before it is reported.
+	// StartTimeout is how long a guest may take to become ready before it is reported. It also applies to a member that is
+	// pending, migrating, or still stopping after its grace period.
 	// +kubebuilder:default="10m"
 	StartTimeout Duration `json:"startTimeout,omitempty"`
 	// InstallTimeout is how long an installing member may block a drain.

@@ -15,6 +15,8 @@ type VirtualizedControlPlaneStatus struct {
 	// DisruptionsAllowed is 1 while a member is healthy and none would block a drain, else 0.
 	// +optional
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
+	// Message is one line about what the control plane waits for. A drain that it blocks comes first.
+	Message string `json:"message,omitempty"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name
@@ -36,9 +38,9 @@ const (
 	Placed = "Placed"
 	// Installing means members are running or awaiting an installer.
 	Installing = "Installing"
-	// Available means a quorum of members passes every check or is migrating. It is unknown without evidence either way.
+	// Available means a quorum of members is known to work. It is unknown without evidence either way.
 	Available = "Available"
-	// Degraded means a member which should be healthy by now is not.
+	// Degraded means a member which should be healthy by now is not, or another etcd voter fails.
 	Degraded = "Degraded"
 	// Drainable means no member would block a drain of its node.
 	Drainable = "Drainable"
@@ -55,6 +57,8 @@ type MemberStatus struct {
 	// Name of the VM.
 	Name  string      `json:"name"`
 	Phase MemberPhase `json:"phase"`
+	// Cause identifies why the member is not healthy, for example AgentDisconnected.
+	Cause string `json:"cause,omitempty"`
 	// Message explains why the member is not healthy.
 	Message string `json:"message,omitempty"`
 	// Host is the node that it runs on.
@@ -84,6 +88,8 @@ type MemberStatus struct {
 	InstallingSince *metav1.Time `json:"installingSince,omitempty"`
 	// LastDisruption is when it last stopped being healthy.
 	LastDisruption *metav1.Time `json:"lastDisruption,omitempty"`
+	// TransitSince is when health.startTimeout started for a pending, stopping or migrating member, unless its pod shows that.
+	TransitSince *metav1.Time `json:"transitSince,omitempty"`
 	// HungSince is when health.restartAfter started: since then it has been unhealthy and has failed its guest checks.
 	HungSince *metav1.Time `json:"hungSince,omitempty"`
 	// RestartedInstance is the UID of the VirtualMachineInstance that health.restartAfter has chosen to restart. No other

@@ -461,6 +461,10 @@ func (in *MemberStatus) DeepCopyInto(out *MemberStatus) {
 		in, out := &in.LastDisruption, &out.LastDisruption
 		*out = (*in).DeepCopy()
 	}
+	if in.TransitSince != nil {
+		in, out := &in.TransitSince, &out.TransitSince
+		*out = (*in).DeepCopy()
+	}
 	if in.HungSince != nil {
 		in, out := &in.HungSince, &out.HungSince
 		*out = (*in).DeepCopy()

@@ -13,7 +13,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // bmcAnnotations returns the annotations of a member's VM that the BMC server reads, and those that are out of date. An
@@ -51,7 +50,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
 		VMI: string(m.Instance), Phase: m.CountedPhase(), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
-		Unused: s.unusedDisks(m),
+		Unused: s.unusedDisks(m), Quorum: s.targetQuorum(),
 	}
 	for i := range m.Evidence.Disks {
 		switch d := &m.Evidence.Disks[i]; d.Fault {
@@ -63,11 +62,27 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		}
 	}
 	for _, other := range s.group.Members {
-		if other.Phase != v1alpha1.MemberLeaving && vmpolicy.IndexOf(s.Plane, other.Name) >= 0 {
+		if other.IsCounted() {
 			report.Members = append(report.Members, other.Name)
 		}
 	}
 	return report
+}
+
+// targetQuorum returns "" where the server can tell the state of quorum from the members' phases.
+func (s *scope) targetQuorum() record.TargetQuorum {
+	passing := s.group.Count(func(m *quorum.Member) bool { return m.CountedPhase().Votes() || m.Stabilizing() })
+	if s.group.Target == nil || passing >= s.group.Quorum() {
+		return ""
+	}
+	switch s.group.State() {
+	case quorum.Held:
+		return record.TargetQuorumHeld
+	case quorum.Unknown:
+		return record.TargetQuorumUnknown
+	default:
+		return ""
+	}
 }
 
 // unusedDisks returns nil if the disks may contain data.

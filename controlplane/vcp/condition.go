@@ -79,7 +79,7 @@ func (s *scope) placed() metav1.Condition {
 		if s.Hosts.Drained(s.group, m) {
 			return condFalse(v1alpha1.Placed, v1alpha1.ReasonAwaitingHost, s.describeWait(m))
 		}
-		return condFalse(v1alpha1.Placed, v1alpha1.ReasonNoFreeHost, "no node is available for "+m.Name+": "+m.SchedulerMessage()+placementAdvice(m))
+		return condFalse(v1alpha1.Placed, v1alpha1.ReasonNoFreeHost, "no node is available for "+m.Name+": "+m.SchedulerMessage()+"; "+s.placementAdvice(m))
 	}
 	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Host)) > 1 }); m != nil {
 		return condFalse(v1alpha1.Placed, v1alpha1.ReasonSharedHost, "more than one member is on "+m.Host)
@@ -102,8 +102,15 @@ func (s *scope) describeWait(m *quorum.Member) string {
 }
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
-func placementAdvice(m *quorum.Member) string {
-	return "; " + m.HealthProblem().Remedy + "; if other pods have taken its room, free some, or set spec.priorityClassName to a class that preempts"
+func (s *scope) placementAdvice(m *quorum.Member) string {
+	// Labels and taints allow a node, so it most likely lacks resources.
+	if m.Cause() != problem.LocalISO && s.isAboutToBeScheduled(m) {
+		return "if other pods have taken its room, set spec.priorityClassName to a class that preempts"
+	}
+	if m.Cause() == problem.NoNode {
+		return m.HealthProblem().Remedy
+	}
+	return m.Problem
 }
 
 func (s *scope) installing() metav1.Condition {
@@ -150,13 +157,15 @@ func (s *scope) available() metav1.Condition {
 		if n := s.group.Count((*quorum.Member).Stabilizing); n > 0 {
 			c.Message += fmt.Sprintf(", and %d in the stabilization period", n)
 		}
+		if n := s.group.Count(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberUnhealthy && m.EtcdWorks() }); n > 0 {
+			c.Message += fmt.Sprintf(", and etcd works on %d more", n)
+		}
 	case quorum.Stopped:
 		c.Message = "the members are powered off; start them with `kubevirt-redfish power on " + s.Name + " -n " + s.Namespace + "`"
 	case quorum.Unknown:
 		c.Status = metav1.ConditionUnknown
-		c.Message = s.describeMembers(func(m *quorum.Member) bool {
-			return m.Unknown || m.Phase == v1alpha1.MemberStarting
-		})
+		undecided := s.describeMembers(func(m *quorum.Member) bool { return m.Unknown || m.Phase == v1alpha1.MemberStarting })
+		c.Message = cmp.Or(undecided, c.Message+", but the target cluster has answered the last check")
 	default:
 	}
 	return c
@@ -166,8 +175,8 @@ func (s *scope) available() metav1.Condition {
 func (s *scope) etcdVerified() metav1.Condition {
 	switch unverified := s.group.Unverified; {
 	case unverified == "":
-		return condTrue(v1alpha1.EtcdVerified, v1alpha1.ReasonEtcdVerified, "")
-	case s.group.Count(func(m *quorum.Member) bool { return m.Installed || m.Phase == v1alpha1.MemberStalled }) < s.group.Quorum():
+		return condTrue(v1alpha1.EtcdVerified, v1alpha1.ReasonEtcdVerified, s.group.OtherNodes.Warning.String())
+	case !s.group.IsInstalled():
 		return condFalse(v1alpha1.EtcdVerified, v1alpha1.ReasonAwaitingInstallation, unverified)
 	default:
 		return condFalse(v1alpha1.EtcdVerified, v1alpha1.ReasonEtcdNotVerified, unverified)
@@ -191,9 +200,13 @@ func (s *scope) describeDiskFaults() string {
 
 func (s *scope) degraded() metav1.Condition {
 	if lost := s.describeDiskFaults(); lost != "" {
-		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; restore the disk, or run `kubevirt-redfish replace`")
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; unless you can restore the disk, run `kubevirt-redfish replace`")
 	}
-	if s.group.First(isDegraded) == nil || s.group.State() == quorum.Stopped {
+	hasDegradedMember := s.group.First(isDegraded) != nil
+	if !hasDegradedMember && s.group.HasFailingVoter() {
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonEtcdVoterFailing, s.group.OtherNodes.Blocker.String())
+	}
+	if !hasDegradedMember || s.group.State() == quorum.Stopped {
 		return condFalse(v1alpha1.Degraded, v1alpha1.ReasonAsExpected, "")
 	}
 	reason := v1alpha1.ReasonHostMaintenance

@@ -2,6 +2,8 @@ package vcp
 
 import (
 	"encoding/json"
+	"log/slog"
+	"strings"
 	"testing"
 	"time"
 
@@ -69,4 +71,28 @@ func TestConditionsSayWhyAMemberCannotStart(t *testing.T) {
 	})
 	require.Equal(t, "prod-1 is not running: exceeded quota", s.requireCondition(v1alpha1.Placed, "False", "NotRunning"))
 	require.Contains(t, s.requireCondition(v1alpha1.Degraded, "True", "MemberPending"), "exceeded quota")
+}
+
+// No object has the time of such a request, so the status keeps it.
+func TestRequestThatKubeVirtIgnoresIsOnItsWayOnlyForALimitedTime(t *testing.T) {
+	for message, edit := range map[string]func(*quorum.Objects){
+		"has not started": func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Succeeded },
+		"has not stopped": func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+	} {
+		s := newTestEnv(t, edit)
+		s.pass(9 * time.Minute)
+		s.requireCondition(v1alpha1.Drainable, "False", "MemberRestarting")
+		s.pass(9 * time.Minute)
+		require.Contains(t, s.requireCondition(v1alpha1.Drainable, "False", "MemberUnavailable"), message)
+	}
+}
+
+func TestOrdinaryChangeOfAConditionIsLoggedButIsNoEvent(t *testing.T) {
+	s := newTestEnv(t)
+	s.warnings()
+	var log strings.Builder
+	s.reconciler.Logger = slog.New(slog.NewTextHandler(&log, nil))
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = true })
+	require.Contains(t, log.String(), "Progressing is False")
+	require.Empty(t, s.events)
 }

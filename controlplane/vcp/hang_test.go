@@ -10,7 +10,11 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
 func withRestartAfter(o *quorum.Objects) { o.Plane.Spec.Health.RestartAfter = "5m" }
@@ -100,4 +104,43 @@ func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
 			require.Equal(t, c.evicted, s.evicted)
 		})
 	}
+}
+
+func (s *testEnv) cordon(host int) {
+	s.Helper()
+	node := fixture.Host(host)
+	node.Spec.Unschedulable = true
+	require.NoError(s, s.client.Update(s.Context(), node))
+	s.settle()
+}
+
+func TestHangOnACordonedNodeHasARemedyThatWorksThere(t *testing.T) {
+	s := newTestEnv(t, withRestartAfter, hangs(0))
+	s.cordon(0)
+	s.pass(time.Hour)
+	require.Empty(t, s.evicted)
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "drain host-0")
+	require.Contains(t, s.requireCondition(v1alpha1.Drainable, "False", "MemberUnavailable"), "power restart --force")
+}
+
+func TestFailingVoterHoldsARolloutBackButNotTheRestartOfAHungMember(t *testing.T) {
+	up := quorum.Verdict{OtherNodes: quorum.OtherNodes{Blocker: problem.Problem{Cause: problem.OtherVoterFailing, Detail: "Node old fails"}}}
+	s := newTestEnv(t, reports(up, up))
+	s.annotate(markers.Restart, "cp1-prod-0-instance")
+	require.Empty(t, s.evicted)
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "Node old fails")
+	s.requireCondition(v1alpha1.Degraded, "True", "EtcdVoterFailing")
+	s.requireCondition(v1alpha1.Available, "True", "QuorumHeld")
+
+	s = newTestEnv(t, withRestartAfter, hangs(0), reports(quorum.Verdict{Problem: "down"}, up))
+	s.pass(time.Hour)
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestStoppedAgentsBesideAWorkingEtcdAreReportedToTheServerAsQuorum(t *testing.T) {
+	s := newTestEnv(t, hangs(0), hangs(1), reports(quorum.Verdict{}, quorum.Verdict{}))
+	require.Equal(t, "1 of 3 members are healthy, and etcd works on 2 more", s.requireCondition(v1alpha1.Available, "True", "QuorumHeld"))
+	report := record.ParseMemberReport(fetch[kubevirtv1.VirtualMachine](s, "prod-0").Annotations[record.MemberAnnotation])
+	require.Equal(t, record.TargetQuorumHeld, report.Quorum)
+	require.Equal(t, record.MemberUnhealthy, report.Phase)
 }

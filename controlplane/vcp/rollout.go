@@ -131,7 +131,11 @@ func (r *rollout) scaleDown() (waiting step) {
 }
 
 func (c candidate) describeEtcdRemoval() string {
-	return c.Name + " may still be an etcd member: remove it from etcd and, " +
+	if c.MayStillWork() && c.VM.Annotations[markers.LeftEtcd] == "true" {
+		return c.Name + " has the annotation " + markers.LeftEtcd + ", but the target cluster has not reported it as down: " +
+			"remove it from etcd and delete its Node"
+	}
+	return c.Name + " may still be an etcd member: remove it from etcd, delete its Node and, " +
 		"unless health.target detects that, annotate the VM with " + markers.LeftEtcd + "=true"
 }
 
@@ -262,7 +266,7 @@ func (r *rollout) checkCanary(c candidate) problem.Problem {
 		isUpdated := !other.oldTemplate && !other.surplus
 		shouldWork := (other.Installed || other.Phase == v1alpha1.MemberStalled) && other.Phase != v1alpha1.MemberOff
 		if isUpdated && shouldWork && !other.Healthy() {
-			return problem.New(problem.CanaryNotHealthy, other.Name+" is not yet healthy with the new template", "")
+			return problem.New(problem.CanaryNotHealthy, other.Name+" is not yet healthy with the new template", "if it does not recover, revert the change")
 		}
 	}
 	return problem.None

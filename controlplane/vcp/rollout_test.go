@@ -161,12 +161,12 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 	old, patched := candidate{oldTemplate: true, oldVMI: true}, candidate{oldVMI: true}
 	good := inPhase(v1alpha1.MemberHealthy, candidate{})
 	for want, members := range map[string][]candidate{
-		"a cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime": {inPhase(v1alpha1.MemberHealthy, patched)},
-		"a is waiting: its node is cordoned":                                                    {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: problem.FromText("its node is cordoned")}), good, good},
-		"a is waiting: member a of cp is migrating; wait until it is healthy":                   {inPhase(v1alpha1.MemberMigrating, old), good, good},
-		"b is waiting: a is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberUnhealthy, candidate{}), inPhase(v1alpha1.MemberPending, old), inPhase(v1alpha1.MemberHealthy, old)},
-		"a is waiting: c is not yet healthy with the new template":                              {inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, candidate{})},
-		"d is not deleted while member a of cp is lost":                                         {inPhase(v1alpha1.MemberLost, candidate{}), good, good, inPhase(v1alpha1.MemberLeaving, candidate{surplus: true})},
+		"a cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime":               {inPhase(v1alpha1.MemberHealthy, patched)},
+		"a is waiting: its node is cordoned":                                                                  {inPhase(v1alpha1.MemberHealthy, candidate{oldVMI: true, blocker: problem.FromText("its node is cordoned")}), good, good},
+		"a is waiting: member a of cp is migrating; wait until it is healthy":                                 {inPhase(v1alpha1.MemberMigrating, old), good, good},
+		"b is waiting: a is not yet healthy with the new template; if it does not recover, revert the change": {inPhase(v1alpha1.MemberUnhealthy, candidate{}), inPhase(v1alpha1.MemberPending, old), inPhase(v1alpha1.MemberHealthy, old)},
+		"a is waiting: c is not yet healthy with the new template; if it does not recover, revert the change": {inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, old), inPhase(v1alpha1.MemberStalled, candidate{})},
+		"d is not deleted while member a of cp is lost":                                                       {inPhase(v1alpha1.MemberLost, candidate{}), good, good, inPhase(v1alpha1.MemberLeaving, candidate{surplus: true})},
 	} {
 		r := &rollout{group: &quorum.Group{Name: "cp"}}
 		for i, c := range members {

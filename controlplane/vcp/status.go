@@ -21,7 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
-// updateStatus writes a changed status, then emits an Event for each transition.
+// updateStatus writes a changed status, then records each transition.
 func (s *scope) updateStatus(ctx context.Context, next step, failure error) error {
 	compliant, err := s.compliant(ctx)
 	if err != nil {
@@ -62,6 +62,7 @@ func (s *scope) buildStatus(conditions ...metav1.Condition) v1alpha1.Virtualized
 		c.ObservedGeneration, c.LastTransitionTime, c.Message = s.Plane.Generation, *apiTime(s.now), fmt.Sprintf("%.4000s", c.Message)
 		meta.SetStatusCondition(&status.Conditions, c)
 	}
+	status.Message = s.message(status.Conditions)
 	return status
 }
 
@@ -73,7 +74,7 @@ func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 	status := v1alpha1.MemberStatus{
 		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
 		Agentless: m.Agentless, Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
-		HungSince: apiTime(m.HungSince), UserDataProblem: s.userDataProblem(m),
+		Cause: string(m.Cause()), TransitSince: apiTime(m.TransitSince), HungSince: apiTime(m.HungSince), UserDataProblem: s.userDataProblem(m),
 	}
 	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.Instance) {
 		status.LastDisruption = apiTime(s.now)
@@ -120,8 +121,15 @@ func apiTime(t time.Time) *metav1.Time {
 
 func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 	for _, c := range plane.Status.Conditions {
-		if isTransition(s.previousCondition(c.Type), c) {
-			s.recordEvent(plane, eventType(isWarning(c)), c.Reason, strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": "))
+		if !isTransition(s.previousCondition(c.Type), c) {
+			continue
+		}
+		message := strings.TrimSuffix(fmt.Sprintf("%s is %s: %s", c.Type, c.Status, c.Message), ": ")
+		// Events for the ordinary changes would bury the few that need attention.
+		if isWarning(c) {
+			s.recordEvent(plane, corev1.EventTypeWarning, c.Reason, message)
+		} else {
+			s.log(plane, c.Reason, message)
 		}
 	}
 	for i, m := range s.group.Members {
@@ -156,5 +164,9 @@ func eventType(warning bool) string {
 
 func (s *scope) recordEvent(plane *v1alpha1.VirtualizedControlPlane, kind, reason, message string) {
 	hosting.RecordEvent(s.Recorder, plane, corev1.Event{Type: kind, Reason: reason, Message: message})
+	s.log(plane, reason, message)
+}
+
+func (s *scope) log(plane *v1alpha1.VirtualizedControlPlane, reason, message string) {
 	s.Logger.Info("control plane", "namespace", plane.Namespace, "controlPlane", plane.Name, "reason", reason, "message", message)
 }

@@ -50,12 +50,12 @@ func (s *scope) newCandidate(m *quorum.Member) candidate {
 // checkRollout returns why the rollout should not restart the member, although quorum may allow that.
 func (s *scope) checkRollout(m *quorum.Member) problem.Problem {
 	if s.Hosts.Cordoned(m.Host) {
-		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "")
+		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "drain "+m.Host+", which restarts the member")
 	}
 	// Drains go first: the restart of a healthy member could make two of them wait for each other.
 	drained := s.group.First(func(other *quorum.Member) bool { return s.Hosts.Cordoned(other.Host) })
 	if drained != nil && m.Healthy() {
-		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "")
+		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "finish the maintenance of "+drained.Host)
 	}
 	if m.Pod == nil {
 		return problem.New(problem.PodNotFound, "its launcher pod was not found", "see the Events of its VMI")

@@ -52,13 +52,7 @@ func TestEveryUnusableSecretIsNamed(t *testing.T) {
 
 // A generator of Secrets gives each version another name, and the old one is pruned.
 func TestMemberWhoseOldUserDataIsGoneIsUpdatedButNotDrained(t *testing.T) {
-	s := newTestEnv(t, func(o *quorum.Objects) {
-		for i := range o.Machines {
-			old := &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "old"}}
-			spec := &o.Machines[i].Spec.Template.Spec
-			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: userdata.Disk, VolumeSource: kubevirtv1.VolumeSource{CloudInitNoCloud: old}})
-		}
-	}, func(o *quorum.Objects) { o.Plane.Spec.Paused = true; useUserData("new")(&o.Plane.Spec) })
+	s := newTestEnv(t, withOldUserData)
 	s.createUserData("new", "userdata")
 	require.Contains(t, s.requireCondition(v1alpha1.Drainable, "False", "MemberCannotRestart"), "Secret old does not exist")
 
@@ -66,4 +60,23 @@ func TestMemberWhoseOldUserDataIsGoneIsUpdatedButNotDrained(t *testing.T) {
 	require.Equal(t, "prod-0", s.evicted)
 	require.Equal(t, "new", userdata.SecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-0")))
 	require.Equal(t, "old", userdata.SecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-1")))
+}
+
+// The two members have the same problem in the same words, and only the hung one may go.
+func TestMissingUserDataOfAHungPeerDoesNotLetAHealthyMemberGo(t *testing.T) {
+	s := newTestEnv(t, withOldUserData, hangs(1), func(o *quorum.Objects) { o.Instances[0].Status.NodeName = "host-1" })
+	s.createUserData("new", "userdata")
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = false })
+	require.Equal(t, "prod-1", s.evicted)
+}
+
+// withOldUserData pauses the change from the Secret old, which does not exist, to the Secret new.
+func withOldUserData(o *quorum.Objects) {
+	for i := range o.Machines {
+		old := &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "old"}}
+		spec := &o.Machines[i].Spec.Template.Spec
+		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: userdata.Disk, VolumeSource: kubevirtv1.VolumeSource{CloudInitNoCloud: old}})
+	}
+	o.Plane.Spec.Paused = true
+	useUserData("new")(&o.Plane.Spec)
 }

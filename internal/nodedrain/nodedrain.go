@@ -27,6 +27,11 @@ func Closed(node *corev1.Node) bool {
 	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
 }
 
+// HasMaintenanceTaint reports whether `kubectl uncordon` would leave the node closed.
+func HasMaintenanceTaint(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return isDrainTaint(t) && t.Key != corev1.TaintNodeUnschedulable })
+}
+
 // IsUnschedulable reports whether the node, which may be nil, has the mark that `kubectl cordon` sets.
 func IsUnschedulable(node *corev1.Node) bool { return node != nil && node.Spec.Unschedulable }
 

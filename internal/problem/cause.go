@@ -32,10 +32,26 @@ const (
 	PVCNotFound Cause = "PVCNotFound"
 	// AwaitingConfirmation means that it waits for its VM or disks to be restored, or for a confirmation.
 	AwaitingConfirmation Cause = "AwaitingConfirmation"
+	// DiskImporting means that CDI is still populating one of its disks.
+	DiskImporting Cause = "DiskImporting"
+	// DiskImportFailed means that CDI fails to populate its disks.
+	DiskImportFailed Cause = "DiskImportFailed"
+	// AwaitingUserData means that it cannot start until its user data Secret is usable.
+	AwaitingUserData Cause = "AwaitingUserData"
+	// StartTimeout means that it has been pending for longer than `health.startTimeout`.
+	StartTimeout Cause = "StartTimeout"
+	// StopTimeout means that it is still stopping when its grace period and then `health.startTimeout` have passed.
+	StopTimeout Cause = "StopTimeout"
 )
 
 // The member cannot be scheduled.
 const (
+	// NodeUnderMaintenance means that it needs a node that is cordoned or tainted for a drain.
+	NodeUnderMaintenance Cause = "NodeUnderMaintenance"
+	// NodeFailed means that it needs a node that has failed.
+	NodeFailed Cause = "NodeFailed"
+	// LocalDisks means that the nodes that can reach its disks do not take it.
+	LocalDisks Cause = "LocalDisks"
 	// LocalISO means that an ISO on node-local storage ties it to one node, which also keeps a running member from being evicted.
 	LocalISO Cause = "LocalISO"
 	// NoNode means that no node fits for another reason.
@@ -52,6 +68,8 @@ const (
 	Stabilizing Cause = "Stabilizing"
 	// Migrating means that it is being live-migrated.
 	Migrating Cause = "Migrating"
+	// MigrationTimeout means that its live migration has taken longer than `health.startTimeout`.
+	MigrationTimeout Cause = "MigrationTimeout"
 	// Paused means that its VM is paused.
 	Paused Cause = "Paused"
 	// IOError means that its VM is paused after an I/O error.
@@ -104,7 +122,9 @@ const (
 	APIServerSilent Cause = "APIServerSilent"
 	// EtcdPodNotReady means that the member's etcd pod is not ready.
 	EtcdPodNotReady Cause = "EtcdPodNotReady"
-	// EtcdVoterConditionFalse means that k3s or RKE2 reports the member's etcd as unhealthy or not voting.
+	// EtcdGuardNotReady means that the member's etcd guard pod on OpenShift is not ready.
+	EtcdGuardNotReady Cause = "EtcdGuardNotReady"
+	// EtcdVoterConditionFalse means that the member's etcd is unhealthy or does not vote, according to k3s or RKE2.
 	EtcdVoterConditionFalse Cause = "EtcdVoterConditionFalse"
 	// EtcdMemberUnavailable means that OpenShift's etcd operator reports the member as unavailable.
 	EtcdMemberUnavailable Cause = "EtcdMemberUnavailable"
@@ -112,6 +132,16 @@ const (
 	EtcdMemberNotListed Cause = "EtcdMemberNotListed"
 	// TargetUpdating means that the target cluster may be about to take the member down itself.
 	TargetUpdating Cause = "TargetUpdating"
+	// OtherVoterFailing means that a control plane Node that is not a member fails a check.
+	OtherVoterFailing Cause = "OtherVoterFailing"
+	// OtherVoterUnknown means that the checks of such a Node are inconclusive.
+	OtherVoterUnknown Cause = "OtherVoterUnknown"
+	// OtherVoterUpdating means that the target cluster may be about to take such a Node down.
+	OtherVoterUpdating Cause = "OtherVoterUpdating"
+	// OtherVotersNotChecked means that a member has left since the last check, and its Node may still vote.
+	OtherVotersNotChecked Cause = "OtherVotersNotChecked"
+	// NonVoter means that such a Node is shown not to vote, which is only a warning.
+	NonVoter Cause = "NonVoter"
 )
 
 // The member might not come back from a restart.
@@ -146,6 +176,8 @@ const (
 	PDBUnsatisfiable Cause = "PDBUnsatisfiable"
 	// SeveralPDBs means that more than one PodDisruptionBudget selects the members.
 	SeveralPDBs Cause = "SeveralPDBs"
+	// AwaitingTurn means that another member on the cordoned node is blocked, so its drain could not finish.
+	AwaitingTurn Cause = "AwaitingTurn"
 	// StartedDuringDrain means that another member has started on the node during its drain, and must leave first.
 	StartedDuringDrain Cause = "StartedDuringDrain"
 	// GuardFailed means that the eviction guard could not read the members or record its decision.

@@ -24,8 +24,8 @@ const (
 // VirtualizedControlPlanes, so the report is an annotation of the member's VM.
 //
 // Annotations outlive a stopped controller, and clones and restores copy them. Every statement in a report therefore
-// names the objects that it is about, and the server checks those. A report has no timestamp and nothing about the other
-// members' health, so it is rewritten only when its content changes.
+// names the objects that it is about, and the server checks those. A report has no timestamp and, while a majority is
+// healthy, nothing about the other members' health, so it is seldom rewritten.
 type MemberReport struct {
 	Version int `json:"v"`
 	// VM is the UID of the VM that the whole report is about, and ControlPlane the value of its label.
@@ -40,6 +40,9 @@ type MemberReport struct {
 	Phase MemberPhase `json:"phase"`
 	// Stabilizing is true if Phase is Starting, and the member passes every check.
 	Stabilizing bool `json:"stabilizing,omitempty"`
+	// Quorum is set while too few members are healthy, but a connected target cluster shows that quorum is not lost. It is
+	// about the VMIs and phases in the reports of all members.
+	Quorum TargetQuorum `json:"quorum,omitempty"`
 	// Maintenance is a sentence, or "". It names no other VM.
 	Maintenance string `json:"maintenance,omitempty"`
 	// Unused is nil if the member's disks may contain data.
@@ -49,6 +52,15 @@ type MemberReport struct {
 	DeletedClaim string `json:"deletedClaim,omitempty"`
 	LostDisk     string `json:"lostDisk,omitempty"`
 }
+
+// TargetQuorum is what the controller concludes from the target cluster, which the server cannot see.
+type TargetQuorum string
+
+// The values of [MemberReport.Quorum].
+const (
+	TargetQuorumHeld    TargetQuorum = "Held"
+	TargetQuorumUnknown TargetQuorum = "Unknown"
+)
 
 // UnusedDisks holds the conditions under which a member's disks hold no data.
 type UnusedDisks struct {

@@ -7,8 +7,9 @@ func Majority(members int) int { return members/2 + 1 }
 type Tally struct {
 	// Members includes those whose VM is missing. Unknown counts those whose health cannot be checked.
 	Members, Voting, Unknown int
-	// Stabilizing counts those of the Starting members that pass every check. They work, but allow no other to go down yet.
-	Starting, Stabilizing int
+	// Working counts those whose etcd works, but which allow no other to go down, as in the stabilization period. Starting
+	// counts the other members in that phase.
+	Working, Starting int
 	// Established is true if a majority has been installed.
 	Established bool
 }
@@ -33,8 +34,8 @@ func (t Tally) State() QuorumState {
 	if t.Established { // before that, a starting guest may be an installer
 		undecided += t.Starting
 	}
-	holds := t.Spare()+t.Stabilizing >= 0
-	mayHold := t.Spare()+undecided >= 0
+	holds := t.Spare()+t.Working >= 0
+	mayHold := t.Spare()+t.Working+undecided >= 0
 	switch {
 	case holds:
 		return QuorumHeld

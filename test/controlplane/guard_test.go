@@ -76,9 +76,13 @@ func TestPendingMemberBlocksOtherDrains(t *testing.T) {
 	p.waitCondition(v1alpha1.Degraded, "True", "HostMaintenance")
 	p.waitCondition(v1alpha1.Available, "True", "QuorumHeld")
 	require.Equal(t, "true", e.vm("cp-0").Annotations[markers.AwaitsHost])
-	require.Contains(t, e.run(3, "drain", "--check", b), "member cp-0 of cp is pending: no node is available")
+	require.Contains(t, e.run(3, "drain", "--check", b), "member cp-0 of cp is pending: it needs "+a+", which is cordoned")
 
 	second := e.drain(b)
+	e.eventually("kubectl shows why the drain waits", func() bool {
+		return strings.Contains(e.kubectl("get", "vcp").succeeds(), "the drain of "+b+" waits: member cp-0 of cp is pending") &&
+			strings.Contains(e.kubectl("describe", "vcp").succeeds(), "from "+b+" (NodeUnderMaintenance)")
+	})
 	e.waitOutput(second, deniedByGuard+"member cp-0 of cp is pending (for ")
 	e.kubectl("uncordon", a).succeeds()
 	second.succeeds()

@@ -52,7 +52,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 		require.True(t, m.GuestAgent && m.Installed && m.ReadySince != nil && len(m.Addresses) == 1, "%+v", m)
 		require.Equal(t, e.vmi(m.Name).Status.Interfaces[0].MAC, m.MACAddress)
 	}
-	e.waitEvents("CreateMember", "MemberInstalling", "MemberHealthy", "Healthy")
+	e.waitEvents("CreateMember", "MemberInstalling", "MemberHealthy")
 	require.Empty(t, e.run(0, "lint", "--namespace", e.namespace, "--boot-mode", "UEFI", "--accept", "etcd-health,cpu-overcommit"))
 	require.Regexp(t, `prod +3 +3 +1 +True +Healthy`, e.kubectl("get", "vcp").succeeds())
 	status := b.system(b.login("prod-0-bmc"), "prod-1").Do(t, "GET", nil).Status
@@ -129,7 +129,7 @@ func TestAChangeIsRolledOutOneMemberAtATimeWhileHealthy(t *testing.T) {
 	p.patchSpec("cpu: 3")
 	cores := func(name string) uint32 { return e.vm(name).Spec.Template.Spec.Domain.CPU.Cores }
 	e.eventually("the rollout waits", func() bool {
-		return p.waitCondition(v1alpha1.Progressing, "True", "RollingOut") == "cp-0 is waiting: member cp-2 of cp is off; power it on, or install it if it is new"
+		return p.waitCondition(v1alpha1.Progressing, "True", "RollingOut") == "cp-0 is waiting: member cp-2 of cp is off; power it on"
 	})
 	require.Equal(t, []uint32{2, 2, 3}, []uint32{cores("cp-0"), cores("cp-1"), cores("cp-2")})
 

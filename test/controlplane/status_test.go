@@ -13,7 +13,8 @@ import (
 func TestMaintenanceCanBeScriptedAndATenantCanWatchIt(t *testing.T) {
 	e := newEnv(t)
 	maintainer, p := e.asMaintainer(), e.createHealthyPlane("cp")
-	require.Regexp(t, `AGE +PROGRESSING\n.* UpToDate`, e.kubectl("get", "vcp").succeeds())
+	require.Regexp(t, `STATE +AGE +MESSAGE\n`, e.kubectl("get", "vcp").succeeds())
+	require.Regexp(t, `PREFLIGHT .* PROGRESSING +MESSAGE\n.* UpToDate`, e.kubectl("get", "vcp", "-o", "wide").succeeds())
 	e.kubectl("create", "rolebinding", "tenant", "--clusterrole=view", "--user=tenant").succeeds()
 	require.Contains(t, e.run(1, "status", "--as", "tenant"), "name yours with --namespace")
 	require.Regexp(t, `/cp +Healthy +3/3 +cp +unknown +unknown`, e.run(0, "status", "--as", "tenant", "-n", e.namespace))

@@ -29,13 +29,10 @@ func (c runner) Override(ctx context.Context, node string, o quorum.Override) er
 	if err != nil {
 		return err
 	}
-	var consequences []string
 	for _, name := range o.ControlPlanes {
-		i := slices.IndexFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name && len(g.On(node)) > 0 })
-		if i < 0 {
+		if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name && len(g.On(node)) > 0 }) {
 			return fmt.Errorf("no member of %q runs on %s; %s", name, node, namingAdvice)
 		}
-		consequences = append(consequences, describeConsequences(cluster.Groups[i], cluster.Groups[i].On(node))...)
 	}
 	if err := c.sign(ctx, &o); err != nil {
 		return err
@@ -43,7 +40,7 @@ func (c runner) Override(ctx context.Context, node string, o quorum.Override) er
 	if err := hosting.Annotate(ctx, c.Client, cluster.Hosts[node], map[string]string{markers.Override: record.Encode(o)}); err != nil {
 		return err
 	}
-	c.printLines("warning: ", consequences)
+	c.printLines("warning: ", c.describeConsequences(ctx, cluster, &o, node))
 	c.printf("%s", describeOverride(node, &o))
 	return nil
 }
@@ -60,31 +57,17 @@ func (c runner) sign(ctx context.Context, o *quorum.Override) error {
 	return nil
 }
 
-func describeConsequences(g *quorum.Group, members []*quorum.Member) (all []string) {
-	for _, m := range members {
-		if reason := g.Blocker(m); reason != "" {
-			all = append(all, m.Name+" can now be evicted although "+reason)
-		}
-	}
-	if g.OutOfScope {
-		all = append(all, "the controller may not delete the pods of "+g.String()+"; if its PodDisruptionBudget denies the eviction, delete the member's pod yourself")
-	}
-	return all
-}
-
 // OverrideControlPlanes stores o on every node, in place of any earlier one for the same control planes.
 func (c runner) OverrideControlPlanes(ctx context.Context, o quorum.Override) error {
 	cluster, err := c.readCluster(ctx, nil)
 	if err != nil {
 		return err
 	}
-	var consequences []string
+	o.OneAtATime = true
 	for _, name := range o.ControlPlanes {
-		i := slices.IndexFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name })
-		if i < 0 {
+		if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.String() == name }) {
 			return fmt.Errorf("control plane %q not found; %s", name, namingAdvice)
 		}
-		consequences = append(consequences, describeConsequences(cluster.Groups[i], cluster.Groups[i].Members)...)
 	}
 	if err := c.sign(ctx, &o); err != nil {
 		return err
@@ -92,7 +75,7 @@ func (c runner) OverrideControlPlanes(ctx context.Context, o quorum.Override) er
 	if err := c.replaceOnAllNodes(ctx, o.ControlPlanes, &o); err != nil {
 		return err
 	}
-	c.printLines("warning: ", consequences)
+	c.printLines("warning: ", c.describeConsequences(ctx, cluster, &o, ""))
 	c.printf("%s", describeControlPlaneOverride(&o))
 	return nil
 }

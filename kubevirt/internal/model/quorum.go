@@ -82,18 +82,43 @@ func CountQuorum(machines []*Machine) Quorum {
 		case m == nil:
 		case m.MemberPhase() == record.MemberUnknown:
 			tally.Unknown++
+		case m.MemberPhase() == record.MemberStarting && m.isStabilizing():
+			tally.Working++
 		case m.MemberPhase() == record.MemberStarting:
 			tally.Starting++
-			if m.isStabilizing() {
-				tally.Stabilizing++
-			}
 		}
 	}
 	tally.Members = int(q.Members)
 	tally.Voting = int(q.Voting)
 	tally.Established = isEstablished(machines, q.Needed())
-	q.State = tally.State()
+	q.State = withTargetQuorum(tally.State(), members)
 	return q
+}
+
+// withTargetQuorum corrects a count by what the controller has learned from the target cluster. The controller may be down,
+// so that holds only while every member is as it has reported. It changes the state alone, and so permits no reset.
+func withTargetQuorum(counted record.QuorumState, members map[string]*Machine) record.QuorumState {
+	if counted != record.QuorumLost && counted != record.QuorumUnknown {
+		return counted
+	}
+	var reported []record.TargetQuorum
+	for _, m := range members {
+		if m == nil {
+			continue
+		}
+		report := m.currentReport()
+		if report == nil || report.Quorum == "" || report.Phase != m.MemberPhase() {
+			return counted
+		}
+		reported = append(reported, report.Quorum)
+	}
+	if len(reported) == 0 {
+		return counted
+	}
+	if slices.ContainsFunc(reported, func(q record.TargetQuorum) bool { return q != record.TargetQuorumHeld }) {
+		return record.QuorumUnknown
+	}
+	return record.QuorumHeld
 }
 
 // CountForReset returns the summary for m, one of machines, and names the other members that will not go on voting.

@@ -34,6 +34,7 @@ spec:
       type: string
     - jsonPath: .status.conditions[?(@.type=="PreflightPassed")].reason
       name: Preflight
+      priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=="Placed")].message
       name: Hosts
@@ -44,6 +45,10 @@ spec:
       type: date
     - jsonPath: .status.conditions[?(@.type=="Progressing")].reason
       name: Progressing
+      priority: 1
+      type: string
+    - jsonPath: .status.message
+      name: Message
       type: string
     name: v1alpha1
     schema:
@@ -594,8 +599,9 @@ spec:
                     type: string
                   startTimeout:
                     default: 10m
-                    description: StartTimeout is how long a guest may take to become
-                      ready before it is reported.
+                    description: |-
+                      StartTimeout is how long a guest may take to become ready before it is reported. It also applies to a member that is
+                      pending, migrating, or still stopping after its grace period.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
@@ -1671,6 +1677,10 @@ spec:
                       description: BMCSecretName names the Secret in this namespace
                         with its BMC credentials.
                       type: string
+                    cause:
+                      description: Cause identifies why the member is not healthy,
+                        for example AgentDisconnected.
+                      type: string
                     data:
                       description: Data is what its disks may contain.
                       type: string
@@ -1766,6 +1776,12 @@ spec:
                       description: RootVolume is the UID of the PersistentVolumeClaim
                         that Installed refers to.
                       type: string
+                    transitSince:
+                      description: TransitSince is when health.startTimeout started
+                        for a pending, stopping or migrating member, unless its pod
+                        shows that.
+                      format: date-time
+                      type: string
                     userDataProblem:
                       description: UserDataProblem is why the Secret with its user
                         data would keep it from starting.
@@ -1782,6 +1798,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              message:
+                description: Message is one line about what the control plane waits
+                  for. A drain that it blocks comes first.
+                type: string
               observedGeneration:
                 description: ObservedGeneration is the generation last reconciled.
                 format: int64
