@@ -106,6 +106,22 @@ spec:
               The health of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} is unknown, which
               blocks the drains of its nodes. The target cluster may be down.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishtargetclusterunreachable
+        # A target cluster that is off or does not answer cannot be verified either, and the other alerts cover that.
+        - alert: KubeVirtRedfishEtcdNotVerified
+          expr: |-
+            max by (namespace, control_plane_namespace, control_plane) (
+              kubevirt_redfish_control_plane_etcd_verified == 0
+              and kubevirt_redfish_control_plane_guarded == 1
+              unless ignoring (state) kubevirt_redfish_control_plane_state{state=~"Stopped|Unknown|QuorumLost"} == 1
+            )
+          for: 2h
+          labels: {severity: warning}
+          annotations:
+            summary: A control plane's etcd is not verified.
+            description: >-
+              The controller would not notice a failed etcd in control plane
+              {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}, so a drain could end its quorum.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishetcdnotverified
         # A restart or an installation ends by itself, so it counts only while a drain is waiting for it.
         - alert: KubeVirtRedfishDrainBlocked
           expr: |-

@@ -156,6 +156,25 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="KubeVirtRedfishControlPlaneDegraded", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
 
+  - name: an installed control plane is never connected
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x180}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Stopped", namespace="bmc"}', values: 0x180}
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="connected", namespace="bmc"}', values: 1x180}
+      - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane="connected", namespace="bmc"}', values: 0x60 1x120}
+      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="off", namespace="bmc"}', values: 1x180}
+      - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane="off", namespace="bmc"}', values: 0x180}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane="off", state="Stopped", namespace="bmc"}', values: 1x180}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 119m, exp_samples: []}
+      - expr: *firing
+        eval_time: 2h
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishEtcdNotVerified", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
+
   - name: the target cluster does not respond
     interval: 1m
     input_series:
