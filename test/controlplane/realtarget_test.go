@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetcluster"
@@ -43,7 +44,7 @@ func connectRealTarget(t *testing.T, nodes ...targetcluster.Node) realTarget {
 	r.waitOutput(r.history, "Healthy:")
 	t.Cleanup(func() {
 		require.False(t, r.history.HasExited(), "the watch ended early")
-		require.NotContains(t, r.history.Out.String(), v1alpha1.ReasonQuorumLost, "etcd has had quorum throughout")
+		require.NotContains(t, r.history.Out.String(), v1alpha1.ReasonQuorumLost, "a majority of the members has run throughout")
 	})
 	require.Contains(t, r.connect(0, "cp", "--target-kubeconfig", r.cluster.Kubeconfig), "now wait for its etcd")
 	r.waitCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
@@ -148,6 +149,44 @@ func TestRealTargetIsNeverBlamedWhileSound(t *testing.T) {
 	require.Equal(t, before, verdicts(), "each has the time of its last change")
 	require.NotContains(t, r.history.Out.String(), string(v1alpha1.MemberUnhealthy))
 	require.NoError(t, r.evict("cp-0", "All"))
+}
+
+func TestRealTargetWithADeadVoterThatIsNoMember(t *testing.T) {
+	r := connectRealTarget(t, targetcluster.Node{Name: "cp-0"}, targetcluster.Node{Name: "cp-1"}, targetcluster.Node{Name: "cp-2"},
+		targetcluster.Node{Name: "metal", JoinsLater: true})
+	members := r.cluster.Members[:3]
+	metal := r.cluster.Members[3]
+	metal.LabelNode(t)
+	r.eventually("the fourth voter is seen to work", func() bool { return quorum.VerdictOf(r.vm("cp-0")).OtherNodes.Working == 1 })
+	r.waitEvictable("cp-0")
+
+	metal.Etcd.Kill()
+	metal.APIServer.Kill()
+	r.requireProtected(members)
+	r.waitDenied("cp-0", "remove it from etcd and delete its Node")
+	require.Contains(t, r.waitCondition(v1alpha1.Drainable, "False", "EtcdVoterUnavailable"), "Node metal")
+	r.waitCondition(v1alpha1.Degraded, "True", "EtcdVoterFailing")
+	require.False(t, r.survivesLossOf(members[0]), "the refusal is right")
+
+	metal.RemoveFromEtcd(t)
+	r.waitDenied("cp-0", "delete its Node") // kubeadm does not show who has left
+	metal.DeleteNode(t)
+	r.waitHealthy()
+	r.waitEvictable("cp-0")
+
+	members[0].Etcd.Kill()
+	r.eventually("etcd survives the eviction that is now allowed", func() bool { return members[1].AcceptsWrites(t) })
+}
+
+// survivesLossOf freezes the member's etcd for long enough to elect another leader, and reports whether etcd then accepts a write.
+func (r realTarget) survivesLossOf(m *targetcluster.Member) bool {
+	r.Helper()
+	require.NoError(r, m.Etcd.Signal(syscall.SIGSTOP))
+	time.Sleep(5 * time.Second)
+	accepts := m.Others()[0].AcceptsWrites(r)
+	require.NoError(r, m.Etcd.Signal(syscall.SIGCONT))
+	r.eventually(m.Name+" accepts writes again", func() bool { return m.AcceptsWrites(r) })
+	return accepts
 }
 
 // requireFailedEtcd is called right after a fault of the member's etcd.

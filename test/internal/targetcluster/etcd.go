@@ -3,8 +3,11 @@ package targetcluster
 import (
 	"context"
 	"net/http"
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
@@ -60,9 +63,13 @@ func (m *Member) RaiseSpaceAlarm(t testing.TB) (disarm func()) {
 	return func() { set("DEACTIVATE") }
 }
 
+// id asks another member, so that it works for a dead one too.
 func (m *Member) id(t testing.TB) any {
 	t.Helper()
-	return m.call(t, "maintenance/status", object{})["header"].(object)["member_id"]
+	members := m.Others()[0].call(t, "cluster/member/list", object{})["members"].([]any)
+	i := slices.IndexFunc(members, func(listed any) bool { return listed.(object)["peerURLs"].([]any)[0] == m.peerURL })
+	require.NotEqual(t, -1, i, "%s is not in etcd", m.Name)
+	return members[i].(object)["ID"]
 }
 
 // call repeats a request until it succeeds. etcd refuses to change its members for some seconds after one has connected.

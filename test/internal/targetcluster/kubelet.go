@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,6 +18,9 @@ import (
 
 // Node configures a member's kubelet.
 type Node struct {
+	// JoinsLater leaves the node without the role control-plane until [Member.LabelNode]. Its etcd votes from the start.
+	JoinsLater bool
+
 	Name string
 	// UsesBalancer is how kubeadm sets a kubelet up before 1.33. Since then it uses its own API server.
 	UsesBalancer bool
@@ -61,7 +65,10 @@ func (m *Member) startKubelet(node Node) {
 	}
 	node.LeaseDuration = cmp.Or(node.LeaseDuration, leaseDuration)
 	k := &kubelet{Node: node, api: m.cluster.client(address).KeepAlive(t), etcd: m.etcd()}
-	k.api.Must(t, "POST /api/v1/nodes", object{"metadata": object{"name": k.Name, "labels": object{"node-role.kubernetes.io/control-plane": ""}}})
+	k.api.Must(t, "POST /api/v1/nodes", object{"metadata": object{"name": k.Name}})
+	if !node.JoinsLater {
+		m.LabelNode(t)
+	}
 	k.api.Must(t, "POST "+nodeLeases, object{"metadata": object{"name": k.Name}, "spec": object{"leaseDurationSeconds": k.LeaseDuration.Seconds()}})
 	k.api.Must(t, "POST "+systemPods, harness.Raw(fmt.Sprintf(mirrorPod, k.Name)))
 
@@ -70,6 +77,19 @@ func (m *Member) startKubelet(node Node) {
 	loops.Go(func() { wait.JitterUntilWithContext(t.Context(), k.renewLease, k.LeaseDuration/4, leaseJitter, true) })
 	loops.Go(func() { wait.UntilWithContext(t.Context(), k.probeEtcd, probeInterval) })
 	loops.Go(func() { wait.UntilWithContext(t.Context(), k.reportStatus, statusInterval) })
+}
+
+// LabelNode gives the member's Node the role control-plane.
+func (m *Member) LabelNode(t testing.TB) {
+	t.Helper()
+	api := m.cluster.client(m.apiAddress).With(http.Header{"Content-Type": {"application/merge-patch+json"}})
+	api.Must(t, "PATCH /api/v1/nodes/"+m.Name, object{"metadata": object{"labels": object{"node-role.kubernetes.io/control-plane": ""}}})
+}
+
+// DeleteNode deletes the member's Node through another member's API server.
+func (m *Member) DeleteNode(t testing.TB) {
+	t.Helper()
+	m.cluster.client(m.Others()[0].apiAddress).Must(t, "DELETE /api/v1/nodes/"+m.Name, nil)
 }
 
 func (k *kubelet) renewLease(ctx context.Context) {
