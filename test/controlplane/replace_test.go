@@ -102,7 +102,14 @@ func TestReplaceAgainAfterAnInstallationThatOutlastedTheCommand(t *testing.T) {
 
 	first := e.vm("master-0").UID
 	e.interruptAt("should provision it now", append(replace, "--again")...)
-	require.NotEqual(t, first, e.vm("master-0").UID)
+	second := e.vm("master-0").UID
+	require.NotEqual(t, first, second)
+
+	t.Log("an unfinished replacement starts over, and needs no confirmation of its disks")
+	e.interruptAt("should provision it now", append(replace, "--again")...)
+	require.NotEqual(t, second, e.vm("master-0").UID)
+	e.patch(e.vm("master-0"), "spec: {runStrategy: Always}")
+	p.waitHealthy()
 }
 
 // interruptAt kills a command once it has printed the progress.

@@ -36,7 +36,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
 	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
-	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before")
+	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before, or whose replacement has failed")
 	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only run the checks, and print what would be deleted")
 	f.installer = vm.NewInstaller(factory, cmd)
 	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "`TIME` to wait for the new member to be healthy")

@@ -27,7 +27,12 @@ func (r *replacement) plan(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the controller cannot create the new VM: %w", err)
 	}
-	if r.saved = s.stored != nil; r.saved {
+	startsOver := r.Again && s.awaitsNewMember()
+	if startsOver {
+		r.abandonedVM = s.stored.VM
+	}
+	r.saved = s.stored != nil && !startsOver
+	if r.saved {
 		r.record = *s.stored
 		r.report("resuming the replacement that began at " + r.record.Since.Format(time.RFC3339))
 	} else if r.record, err = r.newRecord(s, want); err != nil {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
@@ -20,7 +21,7 @@ type Options struct {
 	Member client.ObjectKey
 	// LeftEtcd is the user's statement that the member has been removed from etcd.
 	LeftEtcd bool
-	// Again allows replacing a VM that is itself a replacement.
+	// Again allows replacing a VM that is itself a replacement, also one that has not become healthy.
 	Again bool
 	// DryRun ends the run after the checks and Confirm.
 	DryRun bool
@@ -47,6 +48,8 @@ type replacement struct {
 	client client.Client
 	plane  string
 	record member.Replacement
+	// abandonedVM identifies the unfinished replacement whose record this one overwrites. It is empty if there is none.
+	abandonedVM types.UID
 	// notes follow the warning. isUnchecked is true if one is about a check that could not be made.
 	notes       []string
 	isUnchecked bool
@@ -77,7 +80,15 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		return r.done, err
 	})
 	if err != nil {
-		return fmt.Errorf("the replacement of %s is not finished: %w; run the command again to resume", o.Member.Name, err)
+		return fmt.Errorf("the replacement of %s is not finished: %w; %s", o.Member.Name, err, r.describeNextRun())
 	}
 	return nil
+}
+
+// describeNextRun tells the user how to go on after a failure.
+func (r *replacement) describeNextRun() string {
+	if r.record.Stage == member.StageDeleting {
+		return "run the command again to resume"
+	}
+	return "run the command without --again to resume, or with --again to delete the new disks and start over"
 }

@@ -111,6 +111,13 @@ func withTarget(o *quorum.Objects, verdictOfMember string) {
 	o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q%s}`, o.Instances[0].UID, verdictOfMember)
 }
 
+func TestLastLineSaysThatEtcdIsNotVerified(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		require.NoError(t, c.run(c.options()))
+		require.Regexp(t, "replaced and healthy, but etcd is not verified.*\n$", c.out.String())
+	})
+}
+
 func TestRefusesWithoutWriting(t *testing.T) {
 	replacing := func(text string) func(*quorum.Objects) {
 		return func(o *quorum.Objects) { o.Plane.Annotations = map[string]string{markers.Replacing: text} }

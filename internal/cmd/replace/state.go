@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -118,6 +119,24 @@ func (s *state) isRecreated(r member.Replacement) bool {
 	return s.member.VM != nil && slices.ContainsFunc(s.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool {
 		return m.Name == r.Member && m.BMCAddress != "" && (!m.Installed || m.RootVolume != "" && !slices.Contains(r.Volumes, m.RootVolume))
 	})
+}
+
+// awaitsNewMember reports whether a replacement has only the installation left. Until then its record must stay: only that
+// lists the old volumes, and tells the controller to forget the old VM.
+func (s *state) awaitsNewMember() bool {
+	if s.stored == nil || s.stored.Stage == member.StageDeleting {
+		return false
+	}
+	remembersOldVM := slices.ContainsFunc(s.Plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.VM == s.stored.VM })
+	return !s.hasOldObjects(*s.stored) && !remembersOldVM
+}
+
+// storedVM returns the UID of the old VM of the replacement in progress, or "".
+func (s *state) storedVM() types.UID {
+	if s.stored == nil {
+		return ""
+	}
+	return s.stored.VM
 }
 
 // isFinished reports whether the new VM has been marked as healthy, by this run or another.

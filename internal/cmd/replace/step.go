@@ -27,15 +27,15 @@ func (r *replacement) step(ctx context.Context) error {
 		return err
 	}
 	switch {
-	case s.stored == nil && !r.saved:
+	case !r.saved && s.storedVM() == r.abandonedVM:
 		err = saveRecord(ctx, r.client, s.Plane, r.record)
 		r.saved = err == nil
 		return err
 	case s.stored == nil && s.isFinished(r.record):
 		r.done = true
-		r.report("replaced and healthy")
+		r.report(describeResult(s.group))
 		return nil
-	case s.stored == nil || s.stored.VM != r.record.VM:
+	case s.storedVM() != r.record.VM:
 		return errors.New("someone else has changed the annotation " + markers.Replacing)
 	}
 	r.record, r.saved = *s.stored, true
@@ -50,6 +50,14 @@ func (r *replacement) step(ctx context.Context) error {
 	default:
 		return r.install(ctx, s)
 	}
+}
+
+// describeResult qualifies "healthy", which a guest also is if it has not joined, or has created a cluster of its own.
+func describeResult(g *quorum.Group) string {
+	if g.Unverified != "" {
+		return "replaced and healthy, but etcd is not verified; check that the member has joined it"
+	}
+	return "replaced and healthy"
 }
 
 // deleteOld checks before each step that the member's data is not needed.
