@@ -123,17 +123,13 @@ func (e *Evidence) Consequences() []string {
 }
 
 func (e *Evidence) describeNewDisk(d *Disk) string {
-	switch plane := e.objects.Plane; {
-	case !d.isRoot || !HasImage(plane):
+	plane := e.objects.Plane
+	getsImage := HasImage(plane) && d.ClaimName == ImageClaim(plane, e.objects.Name)
+	if !getsImage {
 		return "a blank disk"
-	case plane.Spec.UserData != nil:
-		return "a new disk from the image, and runs its user data, which must join the existing cluster"
-	default:
-		return "a new disk from the image, without its data"
 	}
-}
-
-// HasImage reports whether the control plane's new root disks start from an image.
-func HasImage(plane *v1alpha1.VirtualizedControlPlane) bool {
-	return plane.Spec.RootDisk.Source != nil || plane.Spec.RootDisk.SourceRef != nil
+	if plane.Spec.UserData != nil {
+		return "a new disk from the image, and runs its user data, which must join the existing cluster"
+	}
+	return "a new disk from the image, without its data"
 }

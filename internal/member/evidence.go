@@ -161,7 +161,7 @@ func (a *assessment) currentRecord(d *Disk) Record {
 		}
 		r.State, r.Since = Installing, a.VMI.CreationTimestamp.UTC()
 	}
-	if r.State == Installing && !a.now.Before(a.installDeadline(r)) {
+	if r.State == Installing && !a.now.Before(a.installDeadline(r)) && !a.awaitsFirstNode(r) {
 		return Record{State: Used}
 	}
 	return r
@@ -172,38 +172,6 @@ func (a *assessment) installDeadline(r Record) time.Time {
 		return r.Since
 	}
 	return r.Since.Add(a.Plane.Spec.Health.InstallTimeout.Value())
-}
-
-// hasRun reports whether the VM may have run a guest. KubeVirt sets observedGeneration from the first VMI and keeps it.
-func (a *assessment) hasRun() bool {
-	wasStarted := a.VMI != nil || a.VM != nil && (a.VM.Status.Created || a.VM.Status.ObservedGeneration > 0)
-	return wasStarted && !a.awaitsFirstRootDisk()
-}
-
-// awaitsFirstRootDisk reports whether the VM has never had a root disk to run on, as while the import of its image fails.
-func (a *assessment) awaitsFirstRootDisk() bool {
-	root := a.first(func(d Disk) bool { return d.isRoot })
-	wasBlank := a.Previous.Data == v1alpha1.DataBlank || a.replaced
-	if root == nil || !wasBlank || !a.isOwnVM() || a.isRunning() {
-		return false
-	}
-	isListed := root.known.Name != ""
-	if root.Claim == nil {
-		return !isListed
-	}
-	return root.Unpopulated && (!isListed || root.known.UID == root.Claim.UID)
-}
-
-// runsFirstGuest reports whether there is a VMI, and the server has recorded nothing that ran before its present guest.
-func (a *assessment) runsFirstGuest() bool {
-	if a.VMI == nil {
-		return false
-	}
-	installation := InstallationOf(a.VM)
-	if a.VM == nil || !installation.BelongsTo(string(a.VM.UID)) {
-		return true
-	}
-	return installation.Describes(string(a.VMI.UID)) && !installation.Again && !installation.Disk
 }
 
 // InstallationOf returns the server's record on the VM, which may have been copied from another. vm may be nil.
@@ -221,7 +189,7 @@ func (a *assessment) setData() {
 		switch r := a.Disks[i].current; {
 		case r.State == Used:
 			a.Data = v1alpha1.DataUsed
-		case r.State == Installing && a.Data == v1alpha1.DataBlank:
+		case r.State == Installing && a.Data == v1alpha1.DataBlank && !a.awaitsFirstNode(r):
 			a.Data, a.Until = v1alpha1.DataFirstInstallation, a.installDeadline(r)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -34,13 +35,13 @@ type Record struct {
 
 const recordVersion = 1
 
-// State is the life cycle of a disk. It never returns to Blank or Installing.
+// State is the life cycle of a disk. Once a guest may have run, it never returns to an earlier state.
 type State string
 
 const (
 	// Blank means that the controller created the disk and no guest has run on it.
 	Blank State = "Blank"
-	// Installing means that the first guests run on a disk that was blank.
+	// Installing means that the first guests run, or are about to, on a disk that was blank.
 	Installing State = "Installing"
 	// Used means that the disk may contain data.
 	Used State = "Used"
@@ -98,14 +99,16 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 		return ""
 	}
 	next := d.current
+	awaitsNode := next.State == Installing && e.Data == v1alpha1.DataBlank
+	isBlank := next.State == Blank || awaitsNode
 	switch {
 	case d.Unpopulated && next.State == Blank && !leaving: // also if the member is installed on its other disks
 	case e.Installed && d.isRoot:
 		next = Record{State: Installed, Volume: d.Claim.Spec.VolumeName}
 	case e.Installed, next.isUsed():
 		next = Record{State: Used, Volume: d.Claim.Spec.VolumeName}
-	case next.State == Blank && leaving:
-		next.For = d.Claim.UID
+	case isBlank && leaving:
+		next = Record{State: Blank, For: d.Claim.UID}
 	}
 	next.Version = recordVersion
 	if next == d.record {

@@ -68,12 +68,16 @@ func (h hosting) followChange() {
 			h.awaitReason("Progressing", "UpToDate")
 			h.awaitHealthy()
 		},
-		// A member that has never been started is deleted without a confirmation.
+		// A member that is known never to have run is deleted without a confirmation. That knowledge ends with its first VMI.
 		`"replicas": 3`: func() {
 			h.run(`kubectl wait vcp/prod -n cp1 --for=condition=Provisioned --timeout=5m
 				kubectl patch vm prod-{3,4} -n cp1 --type=merge -p 'spec: {runStrategy: Always}'`)
 			h.await("members[3].phase", "Pending")
 			h.await("members[4].phase", "Pending")
+			h.run(`kubectl wait vm/prod-{3,4} -n cp1 --for=jsonpath='{.status.created}'=true --timeout=5m
+				kubectl patch vm prod-{3,4} -n cp1 --type=merge -p 'spec: {runStrategy: Halted}'`)
+			h.await("members[3].phase", "Off")
+			h.await("members[4].phase", "Off")
 		},
 		"delete vcp": func() { h.run(`kubectl wait vm/prod-{3,4} -n cp1 --for=delete --timeout=5m`) },
 	}})

@@ -69,7 +69,7 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 
 // checkRecreation fails if the controller could not create what the command deletes.
 func (r *replacement) checkRecreation(ctx context.Context, s *state, want *kubevirtv1.VirtualMachine) error {
-	if err := s.checkBootDisk(s.oldVM(r.record), want); err != nil {
+	if err := r.checkBootDisk(s, want); err != nil {
 		return err
 	}
 	if err := s.checkTemplateDisks(want); err != nil {

@@ -97,6 +97,20 @@ func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
 	})
 }
 
+func TestBootDiskWithoutTheImageIsPointedOut(t *testing.T) {
+	inCluster(t, func(o *quorum.Objects) {
+		fromClaim("golden")(o)
+		disks := `[{"name": "root", "bootOrder": 9}, {"name": "etcd", "bootOrder": 1}]`
+		o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"devices": {"disks": ` + disks + `}}}}`)}
+	}, func(t *testing.T, c *cluster) {
+		c.create(newClaim("golden", nil))
+		o := c.options()
+		o.DryRun = true
+		require.NoError(t, c.run(o))
+		require.Contains(t, c.out.String(), "boots from prod-0-etcd first, which does not get the image")
+	})
+}
+
 func TestSmallerDiskIsPointedOut(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		c.setRootSize("1200Gi")

@@ -97,16 +97,23 @@ func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey
 
 // checkBootDisk fails if the new VM would boot from a disk that the old one has. The member would return with its old
 // system, although it has left etcd.
-func (s *state) checkBootDisk(old, want *kubevirtv1.VirtualMachine) error {
+func (r *replacement) checkBootDisk(s *state, want *kubevirtv1.VirtualMachine) error {
+	old := s.oldVM(r.record)
 	claims := vmpolicy.DiskClaims(want)
-	if old == nil || len(claims) == 0 || !usesClaim(old, claims[0]) {
+	if old == nil || len(claims) == 0 {
 		return nil
 	}
-	if slices.ContainsFunc(s.newVolumes(want), func(v *cdiv1.DataVolume) bool { return v.Name == claims[0] }) {
-		return nil
+	bootClaim := claims[0]
+	isCreated := slices.ContainsFunc(s.newVolumes(want), func(v *cdiv1.DataVolume) bool { return v.Name == bootClaim })
+	if !isCreated && usesClaim(old, bootClaim) {
+		return fmt.Errorf("it would keep its boot disk %s, which a template names and the controller cannot create again; "+
+			"take that volume out of the template and set rootDisk.source, or name a new one there", bootClaim)
 	}
-	return fmt.Errorf("it would keep its boot disk %s, which a template names and the controller cannot create again; "+
-		"take that volume out of the template and set rootDisk.source, or name a new one there", claims[0])
+	// This is no failure, because the firmware may pass over that disk.
+	if member.HasImage(s.Plane) && bootClaim != member.ImageClaim(s.Plane, want.Name) {
+		r.notes = append(r.notes, "The new VM boots from "+bootClaim+" first, which does not get the image of rootDisk.")
+	}
+	return nil
 }
 
 // checkTemplateDisks fails if the new VM needs a volume that neither exists nor will be created.
