@@ -30,7 +30,8 @@ func (s *scope) recordDisks(ctx context.Context) (err error) {
 		err = errors.Join(err, s.recordConfirmation(ctx, m))
 		if s.Controls(m) {
 			err = errors.Join(err, s.recordMember(ctx, m, m.VM.DeletionTimestamp != nil || m.Phase == v1alpha1.MemberLeaving))
-			if failure := s.retainClaims(ctx, m, s.Claims); !isConflict(failure) { // the watch delivers the change
+			failure := errors.Join(s.retainClaims(ctx, m, s.Claims), s.retainState(ctx, m, s.Client))
+			if !isConflict(failure) { // the watch delivers the change
 				err = errors.Join(err, failure)
 			}
 		}
@@ -59,8 +60,7 @@ func (s *scope) recordDisk(ctx context.Context, m *quorum.Member, d *member.Disk
 				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.RecordAnnotation, record)
 			}
 			if assignment != "" {
-				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, assignment)
-				claim.Labels = labels.Merge(claim.Labels, labels.Set{markers.Cluster: s.Name, markers.Member: m.Name})
+				s.setAssignment(claim, m, assignment)
 			}
 		})
 	}
@@ -70,6 +70,12 @@ func (s *scope) recordDisk(ctx context.Context, m *quorum.Member, d *member.Disk
 		}))
 	}
 	return err
+}
+
+// setAssignment also sets the labels by which the controller and users find a member's claims.
+func (s *scope) setAssignment(claim *corev1.PersistentVolumeClaim, m *quorum.Member, assignment string) {
+	metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, assignment)
+	claim.Labels = labels.Merge(claim.Labels, labels.Set{markers.Cluster: s.Name, markers.Member: m.Name})
 }
 
 // isShared reports whether a claim is not one member's own, because another member has it too or it was given to another

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -62,6 +61,9 @@ func (s *scope) deleteVM(ctx context.Context, m *quorum.Member) error {
 	if err := s.retainClaims(ctx, m, claims); err != nil {
 		return err
 	}
+	if err := s.retainState(ctx, m, s.Live); err != nil {
+		return err
+	}
 	return hosting.Delete(ctx, s.Client, m.VM)
 }
 
@@ -97,7 +99,7 @@ func (s *scope) ownDisks() (all []client.Object) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Claims)) {
-		if s.ownsClaim(s.Claims[name]) {
+		if s.ownsClaim(s.Claims[name]) || s.ownsState(s.Claims[name]) {
 			all = append(all, s.Claims[name])
 		}
 	}
@@ -118,17 +120,24 @@ func (s *scope) hasCreated(v *cdiv1.DataVolume) bool {
 // decides how long the claim lasts. Adopted disks, and those that users add, stay theirs.
 func (s *scope) ownsClaim(claim *corev1.PersistentVolumeClaim) bool {
 	assignment := member.AssignmentOf(claim)
-	followsDataVolume := hasOwnerOfKind(claim, "DataVolume") && !isOwnedByNamespace(claim)
-	return !followsDataVolume && s.wasGiven(claim, assignment) && s.createsDisk(assignment.Member, assignment.Disk)
+	return !followsDataVolume(claim) && s.wasGiven(claim, assignment) && s.createsDisk(assignment.Member, assignment.Disk)
+}
+
+// followsDataVolume reports whether the garbage collector deletes the claim with its DataVolume.
+func followsDataVolume(claim *corev1.PersistentVolumeClaim) bool {
+	return hasOwnerOfKind(claim, "DataVolume") && !isOwnedByNamespace(claim)
+}
+
+func (s *scope) hasAccepted(disk client.Object, a member.Assignment) bool {
+	return a.AcceptedBy == s.Plane.UID && disk.GetLabels()[markers.Member] == a.Member
 }
 
 // wasGiven reports whether the control plane has accepted the claim of a disk, and its spec or a confirmation has named
 // that. Acceptance alone is no consent: it also follows from a template, a storage migration or a verified restore.
 func (s *scope) wasGiven(disk client.Object, a member.Assignment) bool {
-	isAccepted := a.AcceptedBy == s.Plane.UID && disk.GetLabels()[markers.Member] == a.Member
 	isNamedBySpec := a.Claim == vmpolicy.VolumeName(a.Member, a.Disk) || s.isAdoptedVolume(a.Member, a.Claim)
 	isConfirmed := a.ConfirmedBy == s.Plane.UID
-	return isAccepted && (isNamedBySpec || isConfirmed)
+	return s.hasAccepted(disk, a) && (isNamedBySpec || isConfirmed)
 }
 
 // createsDisk reports whether the spec gives the member's disk a generated claim.
@@ -148,8 +157,7 @@ func (s *scope) recordConfirmation(ctx context.Context, m *quorum.Member) (err e
 		d := &m.Evidence.Disks[i]
 		if assignment := m.Evidence.ConfirmedAssignment(d); assignment != "" && !s.isShared(m, d.ClaimName) {
 			err = errors.Join(err, s.changeClaim(ctx, d.Claim, func(claim *corev1.PersistentVolumeClaim) {
-				metav1.SetMetaDataAnnotation(&claim.ObjectMeta, member.AssignmentAnnotation, assignment)
-				claim.Labels = labels.Merge(claim.Labels, labels.Set{markers.Cluster: s.Name, markers.Member: m.Name})
+				s.setAssignment(claim, m, assignment)
 			}))
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// ClaimKeys lists the annotations and labels of a claim that [Assess] reads.
-var ClaimKeys = append([]string{RecordAnnotation, AssignmentAnnotation, markers.Cluster, markers.Member}, record.ClaimKeys...)
+// ClaimKeys lists the annotations and labels of a claim that [Assess] and the controller read.
+var ClaimKeys = append([]string{RecordAnnotation, AssignmentAnnotation, markers.Cluster, markers.Member, record.PersistentStateLabel}, record.ClaimKeys...)
 
 func isRestored(claim *corev1.PersistentVolumeClaim) bool { return claimFields(claim).IsRestored() }
 

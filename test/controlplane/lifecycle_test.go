@@ -171,6 +171,7 @@ func TestScalingDownWaitsUntilAMemberHasLeftEtcd(t *testing.T) {
 	}
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, first, e.vmi("cp-0").UID)
+	e.eventually("their EFI state is deleted", func() bool { return len(e.stateUIDs()) == 3 })
 }
 
 // countHashes returns the number of password hashes stored for the namespace.

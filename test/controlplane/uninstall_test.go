@@ -131,6 +131,7 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	p := e.createHealthyPlane("cp", "deletionPolicy: Delete")
 	p.waitOwners(owners...)
 	identities, vm := p.identities(), e.vm("cp-0")
+	state := e.stateUIDs()
 
 	t.Log("upgrade")
 	released.Kill()
@@ -146,6 +147,7 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	e.eventually("the guard allows a drain", func() bool { return e.evict("cp-0", metav1.DryRunAll) == nil })
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	p.waitCondition(v1alpha1.Drainable, "True", "NoMemberBlocked")
+	require.Equal(t, identities, p.identities(), "no member has restarted")
 	require.Contains(t, e.kubectl("get", planeCRD, "-o", "jsonpath={.metadata.annotations}").succeeds(), `"helm.sh/resource-policy":"keep"`)
 
 	t.Log("uninstall: the webhook keeps the CRD")
@@ -179,6 +181,11 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	e.patch(p.object(), "metadata: {finalizers: null}")
 	p.waitOwners("Namespace")
 	require.Equal(t, identities, p.identities())
+
+	t.Log("Retain keeps the EFI state of the members that the release created")
+	e.startController()
+	e.createPlane("cp", installedSpec).waitManaged()
+	p.requireRetainKeepsState(state, "background")
 }
 
 func TestDeletionProtection(t *testing.T) {
