@@ -50,18 +50,65 @@ func originalRequest(v *cdiv1.DataVolume) request {
 	return request{source, storage}
 }
 
-// isDiscarded reports whether a disk has an unpopulated claim that the status must not list, because its DataVolume is
-// out of date or already gone.
+// diskObjects is all that decides whether one disk of a member is discarded.
+type diskObjects struct {
+	// disk is empty for one that the running member has yet to get.
+	disk member.Disk
+	// claim and have are nil if absent, and want is nil if the spec does not create the disk.
+	claim      *corev1.PersistentVolumeClaim
+	have, want *cdiv1.DataVolume
+	// isListed is true if the stored status names the claim.
+	isListed bool
+	// mayCreate is false if a new DataVolume would hide the loss of data.
+	mayCreate bool
+	plane     *v1alpha1.VirtualizedControlPlane
+}
+
+func (s *scope) diskObjects(m *quorum.Member, claimName string, want *cdiv1.DataVolume) diskObjects {
+	o := diskObjects{
+		claim:     s.Claims[claimName],
+		have:      s.findVolume(claimName),
+		want:      want,
+		isListed:  slices.ContainsFunc(s.previousStatus(m.Name).Disks, func(d v1alpha1.MemberDisk) bool { return d.ClaimName == claimName }),
+		mayCreate: m.Evidence.NeedsCreation(claimName),
+		plane:     s.Plane,
+	}
+	if i := slices.IndexFunc(m.Evidence.Disks, func(d member.Disk) bool { return d.ClaimName == claimName }); i >= 0 {
+		o.disk = m.Evidence.Disks[i]
+	}
+	return o
+}
+
+// isDiscarded reports whether the status must not list the claim of the member's disk.
 func (s *scope) isDiscarded(m *quorum.Member, diskName string) bool {
 	d := m.Evidence.Disk(diskName)
-	if d == nil || !d.Unpopulated || d.Fault == member.Replaced || !hasOwnerOfKind(d.Claim, "DataVolume") {
+	if d == nil || !d.Unpopulated { // the usual case, which needs no DataVolume from the spec
 		return false
 	}
-	have, want := s.findVolume(d.ClaimName), s.specVolume(m.Name, d.ClaimName)
-	if have == nil || have.DeletionTimestamp != nil || !metav1.IsControlledBy(d.Claim, have) {
+	return s.diskObjects(m, d.ClaimName, generatedVolume(s.Plane, m.Name, d.ClaimName)).isAbandoned()
+}
+
+// isAbandoned reports whether the DataVolume of an unpopulated claim is out of date or already gone.
+func (o diskObjects) isAbandoned() bool {
+	if o.disk.Fault == member.Replaced || !hasOwnerOfKind(o.claim, "DataVolume") {
+		return false
+	}
+	isGone := o.have == nil || o.have.DeletionTimestamp != nil || !metav1.IsControlledBy(o.claim, o.have)
+	if isGone {
 		return true
 	}
-	return want != nil && !s.Plane.Spec.Paused && isOutdated(have, want)
+	return o.want != nil && !o.plane.Spec.Paused && isOutdated(o.have, o.want)
+}
+
+// isUseless reports whether the DataVolume has no data, and will never give the member the disk that the spec describes.
+// Neither have nor want may be nil.
+func (o diskObjects) isUseless() bool {
+	if o.claim != nil {
+		return isOutdated(o.have, o.want) && member.IsUnpopulated(o.claim) && !o.isListed
+	}
+	// CDI does not create the claim of a sealed import again. But a restore may bring that of an earlier control plane.
+	hasLostItsClaim := isSealed(o.have) && (o.disk.Fault == member.Missing || isCreatedBy(o.have, o.plane))
+	return o.mayCreate && (hasLostItsClaim || isOutdated(o.have, o.want))
 }
 
 // isOutdated reports whether CDI has yet to finish a DataVolume that differs from the spec.
@@ -70,13 +117,9 @@ func isOutdated(have, want *cdiv1.DataVolume) bool {
 	return !isFinished && originalRequest(have) != requestOf(&want.Spec)
 }
 
-func (s *scope) isListed(m *quorum.Member, claimName string) bool {
-	return slices.ContainsFunc(s.previousStatus(m.Name).Disks, func(d v1alpha1.MemberDisk) bool { return d.ClaimName == claimName })
-}
-
-// discardIfUseless deletes a DataVolume that has no data, and will never give the member the disk that the spec describes.
+// discardIfUseless deletes a useless DataVolume once live reads agree with the cache.
 func (s *scope) discardIfUseless(ctx context.Context, m *quorum.Member, have, want *cdiv1.DataVolume) error {
-	if have.DeletionTimestamp != nil || m.Evidence.Replacing || !s.isUseless(m, have, want) {
+	if have.DeletionTimestamp != nil || m.Evidence.Replacing || !s.diskObjects(m, have.Name, want).isUseless() {
 		return nil
 	}
 	if err := s.verifyGeneration(ctx); err != nil {
@@ -90,19 +133,6 @@ func (s *scope) discardIfUseless(ctx context.Context, m *quorum.Member, have, wa
 	}
 	s.recordEvent(s.Plane, corev1.EventTypeNormal, "RecreateDisk", "DataVolume "+have.Name+" has no data, and is created again from the spec")
 	return provisionError{v1alpha1.ReasonAwaitingDisks, "DataVolume " + have.Name + " is being created again"}
-}
-
-func (s *scope) isUseless(m *quorum.Member, have, want *cdiv1.DataVolume) bool {
-	var d member.Disk // stays empty for a disk that the running member has yet to get
-	if i := slices.IndexFunc(m.Evidence.Disks, func(d member.Disk) bool { return d.ClaimName == have.Name }); i >= 0 {
-		d = m.Evidence.Disks[i]
-	}
-	if claim := s.Claims[have.Name]; claim != nil {
-		return isOutdated(have, want) && member.IsUnpopulated(claim) && !s.isListed(m, have.Name)
-	}
-	// CDI does not create the claim of a sealed import again. But a restore may bring that of an earlier control plane.
-	hasLostItsClaim := isSealed(have) && (d.Fault == member.Missing || s.hasCreated(have))
-	return (hasLostItsClaim || isOutdated(have, want)) && m.Evidence.NeedsCreation(have.Name)
 }
 
 // verifyEmpty checks with a live read that the DataVolume has no claim, or one that it has yet to populate.

@@ -13,33 +13,46 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// expandDisks adjusts the requests of a member's claims to the sizes in the spec. It leaves a claim alone until the
-// control plane has accepted it, and while it is the source of a storage migration, whose destination must not be smaller.
+// expandDisks adjusts the requests of a member's claims to the sizes in the spec.
 func (s *scope) expandDisks(ctx context.Context, m *quorum.Member) (err error) {
 	for _, wanted := range member.DisksOf(member.TemplateOf(s.desired[m.Name])) {
-		d, volume := m.Evidence.Disk(wanted.Name), s.specVolume(m.Name, wanted.ClaimName)
-		if d == nil || d.Claim == nil || d.Fault != "" || d.Destination != "" || volume == nil {
-			continue
+		d := m.Evidence.Disk(wanted.Name)
+		volume := generatedVolume(s.Plane, m.Name, wanted.ClaimName)
+		if d != nil && volume != nil && mayResize(d, s.Plane) {
+			err = errors.Join(err, s.resizeClaim(ctx, d.Claim, volume.Spec.Storage.Resources.Requests.Storage()))
 		}
-		isBound := d.Claim.Spec.VolumeName != "" // no other claim can be expanded
-		if !isBound || d.Unpopulated || d.Claim.Spec.Resources.Requests.Storage().IsZero() || member.AssignmentOf(d.Claim).AcceptedBy != s.Plane.UID {
-			continue
-		}
-		err = errors.Join(err, s.resizeClaim(ctx, d.Claim, volume.Spec.Storage.Resources.Requests.Storage()))
 	}
 	return err
 }
 
+// mayResize reports whether the control plane may change the request of the disk's claim.
+func mayResize(d *member.Disk, plane *v1alpha1.VirtualizedControlPlane) bool {
+	// The destination of a storage migration must not be smaller than its source.
+	isMigrating := d.Destination != ""
+	if d.Claim == nil || d.Fault != "" || isMigrating {
+		return false
+	}
+	isBound := d.Claim.Spec.VolumeName != ""
+	hasSize := !d.Claim.Spec.Resources.Requests.Storage().IsZero()
+	canExpand := isBound && hasSize && !d.Unpopulated
+	// An unaccepted claim may be a restore that the user will undo, and a disk cannot shrink.
+	isAccepted := member.AssignmentOf(d.Claim).AcceptedBy == plane.UID
+	return canExpand && isAccepted
+}
+
 func (s *scope) resizeClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
-	requested, capacity := claim.Spec.Resources.Requests.Storage(), claim.Status.Capacity.Storage()
+	requested := claim.Spec.Resources.Requests.Storage()
+	capacity := claim.Status.Capacity.Storage()
 	isExpanding := !capacity.IsZero() && capacity.Cmp(*requested) < 0
 	isRejected := claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage] == corev1.PersistentVolumeClaimControllerResizeInfeasible
-	switch comparison := s.compareSize(claim, size); {
+	comparison := compareSize(claim, s.findVolume(claim.Name), size)
+	switch {
 	case isExpanding && isRejected:
 		return s.lowerRejectedRequest(ctx, claim, size)
 	case comparison < 0:
@@ -72,11 +85,13 @@ func (s *scope) lowerRejectedRequest(ctx context.Context, claim *corev1.Persiste
 }
 
 // compareSize returns -1 if the claim is too small for a disk of that size, +1 if it was made for a larger one, and else 0.
-// A request includes an overhead that CDI can be configured with, so small differences show only in the DataVolume.
-func (s *scope) compareSize(claim *corev1.PersistentVolumeClaim, size *resource.Quantity) int {
+// A request includes an overhead that CDI can be configured with, so small differences show only in the DataVolume v,
+// which may be nil.
+func compareSize(claim *corev1.PersistentVolumeClaim, v *cdiv1.DataVolume, size *resource.Quantity) int {
 	const maxOverhead = 1.25
-	requested, created := claim.Spec.Resources.Requests.Storage(), size
-	if v := s.findVolume(claim.Name); v != nil && v.Spec.Storage != nil && !v.Spec.Storage.Resources.Requests.Storage().IsZero() {
+	requested := claim.Spec.Resources.Requests.Storage()
+	created := size
+	if v != nil && v.Spec.Storage != nil && !v.Spec.Storage.Resources.Requests.Storage().IsZero() {
 		created = v.Spec.Storage.Resources.Requests.Storage()
 	}
 	wasRaised := size.Cmp(*created) > 0 && requested.Cmp(quota.Request(size, claim.Spec.VolumeMode)) < 0
@@ -90,9 +105,10 @@ func (s *scope) compareSize(claim *corev1.PersistentVolumeClaim, size *resource.
 	}
 }
 
-// specVolume returns the DataVolume that the spec describes for a member's claim, or nil.
-func (s *scope) specVolume(name, claimName string) *cdiv1.DataVolume {
-	for _, volume := range vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)) {
+// generatedVolume returns the DataVolume that the spec describes for a member's claim, or nil. Unlike [scope.specVolumes], it
+// ignores templates.
+func generatedVolume(plane *v1alpha1.VirtualizedControlPlane, name, claimName string) *cdiv1.DataVolume {
+	for _, volume := range vmpolicy.DataVolumes(plane, vmpolicy.IndexOf(plane, name)) {
 		if volume.Name == claimName {
 			return volume
 		}

@@ -109,11 +109,11 @@ func (s *scope) ownDisks() (all []client.Object) {
 // ownsVolume reports whether this control plane has created the DataVolume, or was given one that another created.
 func (s *scope) ownsVolume(v *cdiv1.DataVolume) bool {
 	isOfControlPlane := isBlank(&v.Spec) || isImport(v)
-	return isOfControlPlane && (s.hasCreated(v) || s.wasGiven(v, member.AssignmentOf(s.Claims[v.Name])))
+	return isOfControlPlane && (isCreatedBy(v, s.Plane) || s.wasGiven(v, member.AssignmentOf(s.Claims[v.Name])))
 }
 
-func (s *scope) hasCreated(v *cdiv1.DataVolume) bool {
-	return v.Annotations[member.RecordAnnotation] == member.BlankRecord(s.Plane.UID)
+func isCreatedBy(v *cdiv1.DataVolume, plane *v1alpha1.VirtualizedControlPlane) bool {
+	return v.Annotations[member.RecordAnnotation] == member.BlankRecord(plane.UID)
 }
 
 // ownsClaim reports whether the claim was given to the control plane for a disk that it would create, and no DataVolume
@@ -144,7 +144,7 @@ func (s *scope) wasGiven(disk client.Object, a member.Assignment) bool {
 func (s *scope) createsDisk(name, disk string) bool {
 	index := vmpolicy.IndexOf(s.Plane, name)
 	generated := vmpolicy.VolumeName(name, disk)
-	if index < 0 || s.specVolume(name, generated) == nil || s.isAdoptedVolume(name, generated) {
+	if index < 0 || generatedVolume(s.Plane, name, generated) == nil || s.isAdoptedVolume(name, generated) {
 		return false
 	}
 	vm, err := vmpolicy.Machine(s.Plane, index, vmpolicy.Capabilities{})
