@@ -36,7 +36,9 @@ stringData:
     users:
       - {name: core, sudo: "ALL=(ALL) NOPASSWD:ALL", ssh_authorized_keys: ["SSH_PUBLIC_KEY"]}
     runcmd:
+      # On a new disk this runs again, and must not create a second cluster beside the one that answers.
       - >-
+        curl -sk --max-time 10 --retry 3 --retry-all-errors -o /dev/null https://192.0.2.10:6443/livez ||
         kubeadm init --control-plane-endpoint 192.0.2.10:6443 --pod-network-cidr 10.244.0.0/16
         --token JOIN_TOKEN --upload-certs --certificate-key CERTIFICATE_KEY
   networkdata: |

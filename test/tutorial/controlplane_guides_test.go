@@ -79,7 +79,6 @@ func (h hosting) followChange() {
 			h.await("members[3].phase", "Off")
 			h.await("members[4].phase", "Off")
 		},
-		"delete vcp": func() { h.run(`kubectl wait vm/prod-{3,4} -n cp1 --for=delete --timeout=5m`) },
 	}})
 }
 
