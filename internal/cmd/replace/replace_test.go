@@ -142,6 +142,9 @@ func TestRefusesWithoutWriting(t *testing.T) {
 			func(o *quorum.Objects) { withTarget(o, `, "left": 1`); o.Plane.Generation = 2 }, unconfirmed, "etcdctl member remove",
 		},
 		"target sees it in etcd": {func(o *quorum.Objects) { withTarget(o, "") }, nil, "contradicts --left-etcd"},
+		"only its agent has stopped": {
+			func(o *quorum.Objects) { withTarget(o, ""); o.Instances[0].Status.Conditions = nil }, nil, "contradicts --left-etcd",
+		},
 		"dead node": {
 			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
 		},

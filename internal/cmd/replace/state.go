@@ -176,17 +176,19 @@ func (s *state) deadNode() string {
 func (s *state) risk(leftEtcd bool) string {
 	healthy := s.group.Count(func(m *quorum.Member) bool { return m != s.member && m.Healthy() })
 	down := s.group.First(func(m *quorum.Member) bool { return m != s.member && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
-	switch checked := s.group.Target != nil; {
-	case down != nil && healthy < s.group.Quorum():
+	if down != nil && healthy < s.group.Quorum() {
 		return fmt.Sprintf("%d other members must be healthy, but %s", s.group.Quorum(), s.group.Describe(down, time.Time{}))
-	case checked && quorum.VerdictOf(s.member.VM).Left == s.Plane.Generation:
-		return ""
-	case !leftEtcd:
-		return "it may still be an etcd member; in the target cluster, find its ID with `etcdctl member list` and run `etcdctl member remove ID`; " +
-			"then, unless health.target detects that (OpenShift only), add --left-etcd"
-	case checked && s.member.Healthy():
-		return "the target cluster reports it as healthy, which contradicts --left-etcd; remove it from etcd and wait for the next health check"
-	default:
+	}
+	wasSeenToLeave := s.group.Target != nil && quorum.VerdictOf(s.member.VM).Left == s.Plane.Generation
+	if wasSeenToLeave {
 		return ""
 	}
+	if !leftEtcd {
+		return "it may still be an etcd member; in the target cluster, find its ID with `etcdctl member list` and run `etcdctl member remove ID`; " +
+			"then, unless health.target detects that (OpenShift only), add --left-etcd"
+	}
+	if s.member.MayStillWork() {
+		return "the target cluster has found nothing wrong with it, which contradicts --left-etcd; remove it from etcd and wait for the next health check"
+	}
+	return ""
 }
