@@ -26,12 +26,16 @@ func (s *scope) message(conditions []metav1.Condition) string {
 		}
 		return ""
 	}
-	var installation, preflight string
-	if installing := find(v1alpha1.Installing); installing.Reason == v1alpha1.ReasonAwaitingInstaller && !member.HasImage(s.Plane) {
-		installation = "waiting for an installer"
-	} else {
-		installation = installing.Message
+	// A single member always blocks drains, which must not hide its own state.
+	blocker := find(v1alpha1.Drainable).Message
+	if find(v1alpha1.Drainable).Reason == v1alpha1.ReasonDowntimeNotAllowed {
+		blocker = ""
 	}
+	installation := find(v1alpha1.Installing).Message
+	if find(v1alpha1.Installing).Reason == v1alpha1.ReasonAwaitingInstaller && !member.HasImage(s.Plane) {
+		installation = "waiting for an installer"
+	}
+	var preflight string
 	if find(v1alpha1.PreflightPassed).Status == metav1.ConditionFalse {
 		preflight = "a preflight check has failed; see the PreflightPassed condition"
 	}
@@ -39,7 +43,7 @@ func (s *scope) message(conditions []metav1.Condition) string {
 		s.describeWaitingDrain(),
 		messageIf(v1alpha1.Provisioned, metav1.ConditionFalse),
 		messageIf(v1alpha1.Progressing, metav1.ConditionTrue),
-		messageIf(v1alpha1.Drainable, metav1.ConditionFalse),
+		blocker,
 		messageIf(v1alpha1.Degraded, metav1.ConditionTrue),
 		preflight,
 		installation,
