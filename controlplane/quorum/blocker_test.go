@@ -106,3 +106,15 @@ func TestMembersThatShutDownTogetherHaveNotFailed(t *testing.T) {
 	require.Equal(t, quorum.Stopped, g.State())
 	require.Zero(t, o.Hosts.Failed(g))
 }
+
+// Programs written against a release build members and groups with texts only.
+func TestReleasedTextsStillBlockAnEviction(t *testing.T) {
+	g := groupOf("Healthy Healthy Healthy")
+	g.Obstacle = "two PDBs"
+	require.Equal(t, "two PDBs", g.Blocker(g.Members[0]))
+	g.Members[0].Hindrance = "no disk"
+	require.Contains(t, g.Blocker(g.Members[0]), "cannot be restarted: no disk")
+	g.Members[1].Phase = v1alpha1.MemberUnhealthy
+	g.Members[1].Problem = "it hangs"
+	require.Contains(t, g.Refusal(g.Members[0]).String(), "is unhealthy: it hangs; ")
+}

@@ -20,7 +20,8 @@ func (m *Member) checkBoot(isConnected bool) {
 	guest := sequence.Guest(string(m.Instance), member.InstallationOf(m.VM))
 	targetDecides := isConnected && !sequence.BootsInstallerFirst()
 	m.Installer = guest == bootorder.GuestInstaller && !targetDecides
-	m.Disc = guest == bootorder.GuestUnknown && !targetDecides && (m.keepsDisc() || m.triesNetworkOnce())
+	isInDoubt := guest == bootorder.GuestUnknown && !targetDecides
+	m.Disc = isInDoubt && (m.keepsDisc() || m.triesNetworkOnce())
 }
 
 // keepsDisc is false after an eject, which is the user's word that the installation is over. The disc may remain in the

@@ -118,7 +118,8 @@ func findCycle(nodes []string, edges map[string][]string) []string {
 		return slices.IndexFunc(nodes, func(to string) bool { return slices.Contains(edges[node], to) })
 	}
 	for before := 0; before != len(nodes); {
-		before, nodes = len(nodes), slices.DeleteFunc(slices.Clone(nodes), func(node string) bool { return next(node) < 0 })
+		before = len(nodes)
+		nodes = slices.DeleteFunc(slices.Clone(nodes), func(node string) bool { return next(node) < 0 })
 	}
 	if len(nodes) == 0 {
 		return nil

@@ -42,7 +42,8 @@ func (h Hosts) Cordoned(name string) bool {
 // Spare reports whether labels and taints let m run on a node that has no member of g.
 func (h Hosts) Spare(g *Group, m *Member) bool {
 	for name, node := range h {
-		if h.Ready(name) && !h.Cordoned(name) && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
+		isInService := h.Ready(name) && !h.Cordoned(name)
+		if isInService && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
 			return true
 		}
 	}

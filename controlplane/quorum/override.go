@@ -49,7 +49,8 @@ func ControlPlaneOverridesOf(node *corev1.Node, now time.Time) (valid []*Overrid
 		return nil
 	}
 	for _, o := range all {
-		if o.OneAtATime = true; now.Before(o.Until) {
+		o.OneAtATime = true
+		if now.Before(o.Until) {
 			valid = append(valid, &o)
 		}
 	}

@@ -22,7 +22,8 @@ func (o *Objects) assessDisks(g *Group, stabilization time.Duration, now time.Ti
 		verified := member.IsWholeRestore(all)
 		if verdict := o.currentVerdict(g, m, now); !verified && verdict.showsHealthyEtcd() {
 			stable := verdict.Since.Add(stabilization)
-			if verified = !now.Before(stable); !verified {
+			verified = !now.Before(stable)
+			if !verified {
 				until = sooner(until, stable)
 			}
 		}

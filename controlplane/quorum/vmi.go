@@ -112,17 +112,19 @@ func Finished(pod *corev1.Pod) bool {
 }
 
 func isStopping(m *Member) bool {
-	if m.VMI.DeletionTimestamp != nil || m.Pod != nil && m.Pod.DeletionTimestamp != nil {
+	isPodTerminating := m.Pod != nil && m.Pod.DeletionTimestamp != nil
+	if m.VMI.DeletionTimestamp != nil || isPodTerminating {
 		return true
 	}
 	if m.VM == nil {
 		return false
 	}
+	// The request counts before KubeVirt acts on it, so that no other member is evicted in between.
 	strategy, _ := m.VM.RunStrategy()
-	return m.VM.DeletionTimestamp != nil || strategy == kubevirtv1.RunStrategyHalted ||
-		slices.ContainsFunc(m.VM.Status.StateChangeRequests, func(r kubevirtv1.VirtualMachineStateChangeRequest) bool {
-			return r.Action == kubevirtv1.StopRequest && (r.UID == nil || *r.UID == m.Instance)
-		})
+	hasStopRequest := slices.ContainsFunc(m.VM.Status.StateChangeRequests, func(r kubevirtv1.VirtualMachineStateChangeRequest) bool {
+		return r.Action == kubevirtv1.StopRequest && (r.UID == nil || *r.UID == m.Instance)
+	})
+	return m.VM.DeletionTimestamp != nil || strategy == kubevirtv1.RunStrategyHalted || hasStopRequest
 }
 
 func (m *Member) setPending() {

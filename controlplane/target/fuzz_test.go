@@ -51,6 +51,8 @@ func FuzzTargetResponses(f *testing.F) {
 		}
 		a := machine{name: "a"}
 		require.LessOrEqual(t, utf8.RuneCountInString(s.bootID(a)), 64)
+		others := s.judgeOtherNodes("prod", []machine{a}, func(*heartbeat) liveness { return alive })
+		require.Regexp(t, `^[\w .,:;'/-]{0,1000}$`, others.Blocker.String(), "of a response, it quotes only a valid name")
 		if problemOf(s, a) != "" {
 			return
 		}

@@ -113,7 +113,9 @@ func (p *poll) keepsVerdict(m *quorum.Member) bool {
 // isOldBoot reports whether the node's status may describe an earlier VMI, which stays ready for a while after it died.
 func (p *poll) isOldBoot(m *quorum.Member, previous record, bootID string) bool {
 	timedOut := !m.Started.IsZero() && p.time.Sub(m.Started) >= oldBootTimeout
-	return bootID != "" && bootID == previous.BootID && (previous.OldBoot || previous.Instance != m.Instance) && !timedOut
+	isSameBoot := bootID != "" && bootID == previous.BootID
+	predatesVMI := previous.OldBoot || previous.Instance != m.Instance
+	return isSameBoot && predatesVMI && !timedOut
 }
 
 // connected reports whether the target cluster has ever answered for this member.

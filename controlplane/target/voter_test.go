@@ -89,6 +89,8 @@ func TestFailingNodeThatIsNoMemberHoldsDrainsBackUnlessItIsShownNotToVote(t *tes
 			require.Equal(t, c.reason, reason)
 			require.Equal(t, reason != free, strings.Contains(message, "Node old "), message)
 			require.Equal(t, message, g.Blocker(g.Members[1]))
+			isNonVoter := reason == free && g.OtherNodes.Working == 0
+			require.Equal(t, isNonVoter, g.OtherNodes.Warning.Exists())
 
 			s.settle(kubeadm)
 			require.True(t, s.observe().DisruptionAllowed(), "its Node is deleted")
