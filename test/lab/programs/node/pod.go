@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"hash/fnv"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -69,6 +70,9 @@ func (f *Fleet) startPod(ctx context.Context, p *corev1.Pod) (time.Duration, err
 	if remaining := f.Delays.PodStart - f.timers.elapsed(p.UID, "start"); remaining > 0 {
 		return remaining, nil
 	}
+	if f.awaitsVolume(p) {
+		return attachRetry, nil
+	}
 	p = p.DeepCopy()
 	started := metav1.Now()
 	p.Status.Phase, p.Status.StartTime, p.Status.HostIP = corev1.PodRunning, &started, f.address[p.Spec.NodeName]
@@ -80,6 +84,21 @@ func (f *Fleet) startPod(ctx context.Context, p *corev1.Pod) (time.Duration, err
 	setPodCondition(p, corev1.PodCondition{Type: corev1.PodInitialized, Status: corev1.ConditionTrue})
 	f.setReadiness(p)
 	return 0, f.writePod(ctx, p)
+}
+
+// noAttach, set to "true" on a PVC, keeps its pods from starting, as a volume that does not attach does.
+const noAttach = "lab.kubevirt-redfish.io/no-attach"
+
+const attachRetry = 250 * time.Millisecond
+
+func (f *Fleet) awaitsVolume(p *corev1.Pod) bool {
+	return slices.ContainsFunc(p.Spec.Volumes, func(v corev1.Volume) bool {
+		if v.PersistentVolumeClaim == nil {
+			return false
+		}
+		pvc := f.pvc(p.Namespace, v.PersistentVolumeClaim.ClaimName)
+		return pvc != nil && pvc.Annotations[noAttach] == "true"
+	})
 }
 
 // podIP returns a fake address, except for virt-handler pods, which get the address of their endpoint.
