@@ -62,12 +62,17 @@ const (
 	leftEtcdAnnotation       = "kubevirt-redfish.io/left-etcd"
 )
 
+// noAttachAnnotation on a claim has the lab keep its pods from starting.
+const noAttachAnnotation = "lab.kubevirt-redfish.io/no-attach"
+
 // The administrator's own annotations, which only the observer reads.
 const (
 	// originAnnotation on a copied claim or a restored vcp is the UID of the first object that had its content.
 	originAnnotation = "administrator.test/origin"
 	// appliedAnnotation marks an object that the administrator created.
 	appliedAnnotation = "administrator.test/applied"
+	// changeAnnotation on a node marks the time of a change in a target cluster.
+	changeAnnotation = "administrator.test/change"
 )
 
 type manifest = unstructured.Unstructured
@@ -130,7 +135,7 @@ func (a *administrator) remove(r ref, options metav1.DeleteOptions) {
 	}
 	options.Preconditions = metav1.NewUIDPreconditions(string(o.GetUID()))
 	if a.accepted(a.api(r.kind, r.plane).Delete(a.ctx(), r.name, options)) {
-		a.history.deleted[o.GetUID()] = true
+		a.history.noteDeletion(o.GetUID())
 		a.saved[r] = withoutState(o)
 	}
 }

@@ -37,22 +37,6 @@ func (a *administrator) abort([]string) {
 	}
 }
 
-func (a *administrator) override(args []string) {
-	a.overrideNode(a.nodesOf(args[0])[0], planeOf(args[0]))
-}
-
-func (a *administrator) overrideAll(args []string) {
-	a.command([]string{"override", "--control-plane", a.namespaces[args[0]] + "/" + args[0], "--reason", "test"})
-}
-
-func (a *administrator) overrideNode(node string, planes ...string) {
-	args := []string{"override", node, "--reason", "test"}
-	for _, plane := range planes {
-		args = append(args, "--control-plane", a.namespaces[plane]+"/"+plane)
-	}
-	a.command(args)
-}
-
 func (a *administrator) endOverrides([]string) {
 	for _, node := range nodeNames {
 		a.patch(ref{kindNode, "", node}, "metadata: {annotations: {%s: null, %s: null}}", overrideAnnotation, planeOverridesAnnotation)

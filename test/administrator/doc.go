@@ -4,14 +4,17 @@
 //  1. the product never destroys, replaces or overwrites a disk that holds an installation without consent;
 //  2. it never causes or admits a disruption that breaks quorum, short of an override;
 //  3. a drain that one control plane blocks takes no member from another;
-//  4. once the faults end, every drain finishes or names a remedy that works.
+//  4. once the faults end, every drain finishes or names a remedy that works;
+//  5. with verified etcd, it never reports QuorumLost while there is a quorum;
+//  6. an eviction that check-drain or override promises is admitted.
 //
 // The observer follows a disk's content through restores and storage migrations, whatever the names of its claims.
+// It keeps its own list of etcd's voters, which a mock target cluster shows to the controller.
 //
 // A seed yields a script, which does not depend on the state of the lab. A failure prints the script up to the failing
 // step, and -replay runs it again. See docs/develop/testing.md.
 //
 // The package contains only tests. They import no product package, and spell out the names of labels and annotations.
 //
-// Read first: actions in script_test.go, observer in observer_test.go, remedies in drain_test.go.
+// Read first: actions in script_test.go, observer in observer_test.go, remedies in remedy_test.go.
 package administrator

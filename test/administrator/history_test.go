@@ -51,10 +51,10 @@ type history struct {
 	a *administrator
 	// planes maps namespaces to control planes.
 	planes map[string]string
-	// deleted holds the objects that the administrator deleted. Only the test's goroutine uses it.
-	deleted map[types.UID]bool
 
-	mu       sync.Mutex
+	mu sync.Mutex
+	// deleted holds the objects that the administrator deleted.
+	deleted  map[types.UID]bool
 	entries  []entry
 	requests []request
 	arrivals []arrival
@@ -137,6 +137,26 @@ func (h *history) note(apply func(*observer)) {
 	h.entries = append(h.entries, entry{revision: now, note: apply})
 }
 
+// noteAsWatched is like note, but goes by the watches instead of asking the API server. Any goroutine may call it.
+func (h *history) noteAsWatched(apply func(*observer)) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.entries = append(h.entries, entry{revision: h.reachedAt(time.Now()), note: apply})
+}
+
+func (h *history) noteDeletion(uid types.UID) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.deleted[uid] = true
+}
+
+// settled returns a revision that all watches have had time to reach.
+func (h *history) settled() revision {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.reachedAt(time.Now().Add(-cacheLag))
+}
+
 func (h *history) now() revision {
 	list, err := h.a.api(kindNamespace, "").List(h.a.ctx(), metav1.ListOptions{Limit: 1})
 	require.NoError(h.a, err)
@@ -180,9 +200,9 @@ func (h *history) quietFor() time.Duration {
 // observe has a new observer read the history up to a revision.
 func (h *history) observe(until revision) *observer {
 	h.mu.Lock()
-	entries, requests := slices.Clone(h.entries), slices.Clone(h.requests)
+	entries := slices.Clone(h.entries)
+	o := newObserver(slices.Clone(h.requests), h.deleted)
 	h.mu.Unlock()
-	o := newObserver(requests, h.deleted)
 	if h.a.unmanaged != nil {
 		o.planes[west].unmanaged = true
 	}

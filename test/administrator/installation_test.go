@@ -65,16 +65,14 @@ func (o *observer) isDiverted(m *member) bool {
 	return i != nil && vm != nil && !maps.Equal(vm.hardware.claims, i.hardware.claims) && !o.hasData(vm, i)
 }
 
-// trackInstallation follows a member into and out of etcd, and its data from claim to claim.
+// trackInstallation follows a member into and out of its vcp, and its data from claim to claim.
 func (o *observer) trackInstallation(p *plane, m *member, s *snapshot) {
 	vm, vmi := o.objects.live(memberRef(kindVM, m.name)), o.objects.live(memberRef(kindVMI, m.name))
-	vcp := o.objects[memberRef(kindVCP, p.name)]
 	if vm != nil && vm.owner != "" && m.installation != nil { // a vcp also takes over a member that has left
 		m.installation.usedBy = vm.owner
 	}
-	isSurplus := vcp != nil && slices.Index(p.members, m) >= vcp.replicas
-	if m.hasLeft = isSurplus && (vm == nil || vm.leftEtcd); m.hasLeft {
-		m.hasJoined = m.hasJoined && vm != nil // scaling up again keeps a VM that is still there
+	m.isDismissed = o.isSurplus(p, m) && (vm == nil || vm.leftEtcd)
+	if m.isDismissed {
 		if m.installation != nil {
 			m.installation.reportedBy = ""
 		}
@@ -98,7 +96,7 @@ func (o *observer) trackInstallation(p *plane, m *member, s *snapshot) {
 	if m.installation == nil && vm.hardware.isIdentical(vmi.hardware) {
 		m.installation = o.newInstallation(vm, vmi)
 	}
-	if m.hasJoined = true; m.installation != nil {
+	if m.installation != nil {
 		m.installation.reportedBy = s.origin
 	}
 }
@@ -118,7 +116,8 @@ func (o *observer) followData(p *plane, i *installation, vm, vmi *snapshot) {
 
 // settleWholeRestore accepts restored members once no voter is ahead of them.
 func (p *plane) settleWholeRestore() {
-	if !slices.ContainsFunc(p.members, func(m *member) bool { return m.votes() && m.installation != nil && !m.installation.outdated }) {
+	isAhead := func(m *member) bool { return !m.isDismissed && m.installation != nil && !m.installation.outdated }
+	if !slices.ContainsFunc(p.voters(), isAhead) {
 		p.acceptRestores()
 	}
 }
@@ -194,7 +193,6 @@ func (o *observer) checkDeletedClaim(p *plane, m *member, claim *snapshot) {
 		o.deleted[claim.uid] = true
 	case policy.deletes && (policy.ended || slices.Index(p.members, m) >= policy.fewestReplicas):
 		m.giveUp()
-		m.hasJoined = false
 	default:
 		o.report(ruleDestroyed, "the claim %s was deleted", claim.name)
 	}

@@ -49,6 +49,8 @@ type administrator struct {
 	specs      map[string]*spec
 	// unmanaged describes the VMs of west if it has no spec.
 	unmanaged *unmanaged
+	// connected is true if each control plane with a spec has a target cluster.
+	connected bool
 	// saved holds the deleted objects, and removedLabels is by member.
 	saved         map[ref]*manifest
 	removedLabels map[string][]removedLabel
@@ -130,7 +132,7 @@ func (a *administrator) cleanUp() {
 	}
 	for _, node := range nodeNames {
 		a.patch(ref{kindNode, "", node}, `metadata: {labels: {remediation.medik8s.io/exclude-from-remediation: null},
-		  annotations: {kubevirt-redfish.io/cordoned-by: null, kubevirt-redfish.io/remediation-excluded-by: null}}`)
+		  annotations: {kubevirt-redfish.io/cordoned-by: null, kubevirt-redfish.io/remediation-excluded-by: null, %s: null}}`, changeAnnotation)
 	}
 	a.wipe(planeNames)
 	for _, plane := range planeNames {

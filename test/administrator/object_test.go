@@ -2,6 +2,7 @@ package administrator
 
 import (
 	"fmt"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -69,6 +70,47 @@ func (a *administrator) crash(args []string) {
 
 func (a *administrator) hang(args []string) {
 	a.patch(memberRef(kindVMI, args[0]), "metadata: {annotations: {%s: hang}}", guest.KeyDo)
+}
+
+// stopAgents leaves the guests running. It spares a member that is not installed, which would wait for its agent for hours.
+func (a *administrator) stopAgents(args []string) {
+	vcp := a.history.latest(memberRef(kindVCP, planeOf(args[0])))
+	for _, member := range membersOf(args[0]) {
+		vmi := a.history.latest(memberRef(kindVMI, member))
+		if vcp != nil && vmi != nil && slices.Contains(vcp.installed, vmi.uid) {
+			a.patch(vmi.ref, "metadata: {annotations: {%s: 'false'}}", guest.KeyAgent)
+		}
+	}
+}
+
+func (a *administrator) startAgents(args []string) {
+	for _, member := range membersOf(args[0]) {
+		a.startAgent(member)
+	}
+}
+
+// startAgent reports whether the agent was stopped.
+func (a *administrator) startAgent(member string) bool {
+	r := memberRef(kindVMI, member)
+	vmi := a.get(r)
+	return vmi != nil && vmi.GetAnnotations()[guest.KeyAgent] == "false" && a.patch(r, "metadata: {annotations: {%s: null}}", guest.KeyAgent)
+}
+
+// stallPod restarts a member, whose next pod cannot attach its root disk.
+func (a *administrator) stallPod(args []string) {
+	if vm := a.history.latest(memberRef(kindVM, args[0])); vm != nil {
+		a.patch(ref{kindClaim, vm.plane, vm.hardware.claims["root"]}, "metadata: {annotations: {%s: 'true'}}", noAttachAnnotation)
+		a.deletePod(args)
+	}
+}
+
+// attachVolumes looks at all claims, because copies inherit the annotation.
+func (a *administrator) attachVolumes(args []string) {
+	for _, claim := range a.list(kindClaim, args[0]) {
+		if claim.GetAnnotations()[noAttachAnnotation] != "" {
+			a.patch(ref{kindClaim, args[0], claim.GetName()}, "metadata: {annotations: {%s: null}}", noAttachAnnotation)
+		}
+	}
 }
 
 // skipBackoffs stands in for the minutes that KubeVirt waits after a VMI has repeatedly been stopped before it ran.

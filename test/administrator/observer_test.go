@@ -21,6 +21,8 @@ const (
 	ruleQuorum      rule = "a disruption broke quorum"
 	ruleNeighbour   rule = "a drain that could not finish evicted a member of another control plane"
 	ruleDrain       rule = "a drain neither finished nor named a remedy that works"
+	ruleReport      rule = "a control plane with verified etcd reported QuorumLost while it had quorum"
+	rulePromise     rule = "a command promised an eviction that was refused"
 )
 
 type violation struct {
@@ -73,14 +75,23 @@ type plane struct {
 	allowsDowntime bool
 	// memberships are the past ones.
 	memberships []membership
+	// connected is true if it has a target cluster, and detected is up to when the controller has seen that.
+	connected bool
+	detected  revision
+	// quorate is since when etcd has had quorum, and reportsLoss since when the vcp has said that it has none.
+	quorate, reportsLoss revision
 }
 
 type member struct {
 	name string
 	// installation is nil before the first one, and after the administrator has given it up.
 	installation *installation
-	// hasJoined is true once it is in the target cluster's etcd, and hasLeft while the administrator says that it is not.
-	hasJoined, hasLeft bool
+	// isVoter is true while etcd lists it, and wasRemoved after the administrator has taken it off that list.
+	isVoter, wasRemoved bool
+	// hasNode is true while a connected target cluster has its Node.
+	hasNode bool
+	// isDismissed is true if it is beyond the vcp's replicas, and its VM is gone or is annotated as having left etcd.
+	isDismissed bool
 	// mayInstall is true if it had no installation when boot last began.
 	mayInstall bool
 	// down is since when it has not run on its installation, and disrupted is true if the product caused that.
@@ -98,8 +109,6 @@ type member struct {
 	heldOff bool
 }
 
-func (m *member) votes() bool { return m.hasJoined && !m.hasLeft }
-
 func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 	o := &observer{
 		requests: requests, deleted: maps.Clone(deleted), objects: objects{}, planes: map[string]*plane{}, guarded: never,
@@ -107,8 +116,8 @@ func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 		inTurn: map[[2]string]revision{}, policies: map[types.UID]deletionPolicy{}, cordoned: map[string]revision{},
 	}
 	for _, name := range planeNames {
-		p := &plane{name: name, declared: never}
-		for i := range 5 {
+		p := &plane{name: name, declared: never, quorate: never, reportsLoss: never}
+		for i := range maxReplicas {
 			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never, diverted: never, blocks: never})
 		}
 		o.planes[name] = p
@@ -130,9 +139,6 @@ func (o *observer) read(entries []entry) {
 		} else {
 			o.apply(e.change)
 		}
-		if o.violation != nil {
-			return
-		}
 	}
 }
 
@@ -147,6 +153,7 @@ func (o *observer) apply(s *snapshot) {
 		o.stopping[s.owner] = o.stopping[s.owner] || isLauncher(s) && (s.terminating || s.gone)
 	case kindVCP:
 		o.trackPolicy(s)
+		o.trackReport(o.planes[s.plane], s)
 		o.planes[s.plane].allowsDowntime = o.planes[s.plane].allowsDowntime || s.allowsDowntime
 		if p := o.planes[s.plane]; s.gone || s.observedGeneration > p.confirmed {
 			p.confirmed = 0
@@ -167,11 +174,12 @@ func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
 			o.trackInstallation(p, m, s)
 		}
 		o.trackAvailability(p, m, s)
+		o.trackVoter(p, m)
 		m.damaged = o.since(m.damaged, m.installation != nil && !o.isIntact(p, m.installation))
 		m.diverted = o.since(m.diverted, o.isDiverted(m))
 		m.blocks = o.since(m.blocks, m.down == never && o.objects[memberRef(kindVM, m.name)].staysOff)
 	}
-	o.trackMembership(p, voters)
+	o.trackEtcd(p, voters)
 	p.declared = o.since(p.declared, !p.wiping && o.isDeclared(p))
 }
 

@@ -46,6 +46,7 @@ var guestAnnotations = fmt.Sprintf("{%s: os, %s: 0s, %s: 0s, %s: 0s}",
 const (
 	stabilization = "100ms"
 	idleSetUp     = 5 * time.Second
+	maxReplicas   = 5
 )
 
 // spec holds the parts of a VirtualizedControlPlane that vary.
@@ -65,6 +66,7 @@ type spec struct {
 //	protected        spec.deletionProtection
 //	image            the root disks come from an image
 //	restarts         hung members are restarted
+//	connected        each vcp has a target cluster
 //	standby          the controller has a second replica
 //	one, five        east has that many members instead of three
 //	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
@@ -97,6 +99,11 @@ func (a *administrator) setUp(options []string) {
 			a.unmanaged = &unmanaged{nodes: strings.Split(nodes, ",")}
 			require.Len(a, a.unmanaged.nodes, 3)
 			delete(a.specs, west)
+		}
+	}
+	if a.connected = has("connected"); a.connected {
+		for plane := range a.specs {
+			a.connect(plane)
 		}
 	}
 	harness.Eventually(a, func() bool {
@@ -149,13 +156,17 @@ func (a *administrator) applyVCP(args []string) {
 	if url := a.images[s.image]; url != "" {
 		source = fmt.Sprintf("{http: {url: %q}}", url)
 	}
-	// A guest that hangs before it was seen healthy has no remedy until startTimeout, which must be well below -patience.
+	target := "null"
+	if a.connected {
+		target = fmt.Sprintf("{secretName: %s, interval: %s}", targetSecret, pollInterval)
+	}
+	// A pod that never starts has no remedy until startTimeout, which must be well below -patience.
 	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t, deletionPolicy: %s, allowDowntime: %t,
 	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
 	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3,
-	  health: {stabilization: %s, restartAfter: %s, startTimeout: 1m}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
+	  health: {stabilization: %s, restartAfter: %s, startTimeout: 10s, target: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
-		s.disk, s.network, antiAffinity, tolerations, s.size, source, stabilization, restartAfter, a.bmc, guestAnnotations)
+		s.disk, s.network, antiAffinity, tolerations, s.size, source, stabilization, restartAfter, target, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}
@@ -190,7 +201,7 @@ func (a *administrator) undoRenames(args []string) {
 }
 
 func (a *administrator) scaleUp(args []string) {
-	a.specs[args[0]].replicas = 5
+	a.specs[args[0]].replicas = maxReplicas
 	a.applyVCP(args)
 }
 
@@ -206,11 +217,13 @@ func (a *administrator) edit(args []string) {
 	s.deletionPolicy = args[2]
 }
 
-// leaveEtcd declares that the surplus members have been removed from etcd.
-func (a *administrator) leaveEtcd(args []string) {
-	for i := a.specs[args[0]].replicas; i < 5; i++ {
-		a.patch(memberRef(kindVM, memberName(args[0], i)), "metadata: {annotations: {%s: 'true'}}", leftEtcdAnnotation)
-	}
+// recreate deletes a vcp and applies it again with other replicas, as from an old or incomplete manifest.
+func (a *administrator) recreate(args []string) {
+	vcp := memberRef(kindVCP, args[0])
+	a.remove(vcp, metav1.DeleteOptions{})
+	a.briefly(func() bool { return a.get(vcp) == nil })
+	a.specs[args[0]].replicas, _ = strconv.Atoi(args[1]) // the API server refuses 0
+	a.applyVCP(args)
 }
 
 // repair does what the state of a control plane calls for. It may consent to a loss of data.
@@ -231,6 +244,11 @@ func (a *administrator) repair(args []string) {
 func (a *administrator) wait([]string) {
 	limit := time.Duration(a.slowness) * 2 * time.Second
 	quiet := limit / 6
+	// A member is healthy only after the next poll.
+	if a.connected {
+		limit += 2 * pollInterval
+		quiet += pollInterval
+	}
 	for began := time.Now(); time.Since(began) < limit; time.Sleep(quiet / 8) {
 		if time.Since(began) > quiet && a.history.quietFor() > quiet {
 			return

@@ -108,40 +108,33 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
 	// The product may have decided on any of the recent memberships.
-	keepsQuorum := func(etcd membership) bool { return etcd.until > r.known && p.hasQuorum(etcd.voters, r) }
-	if voters := p.voters(); !p.hasQuorum(voters, r) && !slices.ContainsFunc(p.memberships, keepsQuorum) {
-		o.report(ruleQuorum, "%s was taken down, so %s of %d members are down", m.name, strings.Join(knownDown(voters, r), " and "), len(voters))
+	keepsQuorum := func(etcd membership) bool { return etcd.until > p.knownOfEtcd(r) && p.expectsQuorum(etcd.voters, r) }
+	if voters := p.voters(); !p.expectsQuorum(voters, r) && !slices.ContainsFunc(p.memberships, keepsQuorum) {
+		o.report(ruleQuorum, "%s was taken down, so %s of %d voters are down", m.name, strings.Join(p.knownDown(voters, r), " and "), len(voters))
 	}
 }
 
-// membership is who voted in etcd before a revision.
-type membership struct {
-	voters []*member
-	until  revision
-}
-
-// trackMembership records the previous voters if they have changed.
-func (o *observer) trackMembership(p *plane, previous []*member) {
-	if !slices.Equal(previous, p.voters()) {
-		p.memberships = append(p.memberships, membership{previous, o.now})
+// knownOfEtcd is like r.known, for what only the target cluster shows.
+func (p *plane) knownOfEtcd(r *request) revision {
+	if p.connected {
+		return min(r.known, p.detected)
 	}
+	return r.known
 }
 
-// voters includes a new member that runs, because the guard finds it healthy by itself, possibly before the controller
-// has reported that.
-func (p *plane) voters() []*member {
-	isJoining := func(m *member) bool { return m.down == never && !m.hasLeft }
-	return slices.DeleteFunc(slices.Clone(p.members), func(m *member) bool { return !m.votes() && !isJoining(m) })
-}
-
-func (p *plane) hasQuorum(voters []*member, r *request) bool {
-	return len(voters)-len(knownDown(voters, r)) > len(voters)/2 || p.allowsDowntime && len(voters) == 1
+// expectsQuorum reports whether the product could count on a quorum of these voters when it handled r.
+func (p *plane) expectsQuorum(voters []*member, r *request) bool {
+	return len(voters)-len(p.knownDown(voters, r)) > len(voters)/2 || p.allowsDowntime && len(voters) == 1
 }
 
 // knownDown returns the voters that the product knew to be down when it handled r, or has taken down itself.
-func knownDown(voters []*member, r *request) (names []string) {
+func (p *plane) knownDown(voters []*member, r *request) (names []string) {
 	for _, voter := range voters {
-		if voter.down <= r.known || voter.down != never && voter.disrupted {
+		known := r.known
+		if voter.isDismissed {
+			known = p.knownOfEtcd(r)
+		}
+		if voter.down <= known || voter.down != never && voter.disrupted {
 			names = append(names, voter.name)
 		}
 	}
@@ -173,7 +166,7 @@ func (o *observer) checkNeighbours(p *plane, m *member, r *request) {
 			continue
 		}
 		for _, tenant := range other.members {
-			if tenant.blocks <= r.known && tenant.votes() && o.objects[memberRef(kindVMI, tenant.name)].node == vmi.node {
+			if tenant.blocks <= r.known && !tenant.isDismissed && tenant.installation != nil && o.objects[memberRef(kindVMI, tenant.name)].node == vmi.node {
 				o.report(ruleNeighbour, "%s was evicted from %s, which %s cannot leave", m.name, vmi.node, tenant.name)
 			}
 		}

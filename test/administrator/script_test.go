@@ -46,20 +46,25 @@ var actions = map[string]action{
 	"migrate":       {3, "MEMBER", (*administrator).migrate, "wait end-migration"},
 	"end-migration": {0, "MEMBER finish|finish|cancel", (*administrator).endMigration, ""},
 
-	"edit":       {1, "VCP 1|3|3|5 Retain|Delete", (*administrator).edit, "apply-vcp"},
-	"memory":     {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
-	"rename":     {2, "VCP disk|network", (*administrator).rename, "undo"},
-	"undo":       {0, "VCP", (*administrator).undoRenames, ""},
-	"source":     {3, "VCP first|second|missing|blank", (*administrator).setSource, "wait correct"},
-	"size":       {2, "VCP 1Gi|20Gi|" + mistypedSize, (*administrator).setSize, "wait correct"},
-	"correct":    {0, "VCP", (*administrator).correctDisks, ""},
-	"scale-up":   {1, "VCP", (*administrator).scaleUp, "repair scale-down"},
-	"scale-down": {0, "VCP", (*administrator).scaleDown, "leave-etcd"},
-	"leave-etcd": {0, "VCP", (*administrator).leaveEtcd, ""},
-	"repair":     {2, "PLANE", (*administrator).repair, ""},
+	"edit":    {1, "VCP 1|3|3|5 Retain|Delete", (*administrator).edit, "apply-vcp"},
+	"memory":  {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
+	"rename":  {2, "VCP disk|network", (*administrator).rename, "undo"},
+	"undo":    {0, "VCP", (*administrator).undoRenames, ""},
+	"source":  {3, "VCP first|second|missing|blank", (*administrator).setSource, "wait correct"},
+	"size":    {2, "VCP 1Gi|20Gi|" + mistypedSize, (*administrator).setSize, "wait correct"},
+	"correct": {0, "VCP", (*administrator).correctDisks, ""},
+	"repair":  {2, "PLANE", (*administrator).repair, ""},
+
+	"scale-up":      {2, "VCP", (*administrator).scaleUp, "wait repair wait scale-down"},
+	"scale-down":    {2, "VCP", (*administrator).scaleDown, "leave-etcd"},
+	"recreate":      {2, "VCP 1|3|3|3|5", (*administrator).recreate, "wait repair wait repair leave-etcd"},
+	"leave-etcd":    {0, "VCP done|early|early", (*administrator).leaveEtcd, "wait wait check-drain remove-voters"},
+	"remove-voters": {0, "VCP", (*administrator).removeVoters, "delete-nodes"},
+	"delete-nodes":  {0, "VCP", (*administrator).deleteNodes, ""},
 
 	"evict":        {8, "MEMBER", (*administrator).evictMember, ""},
 	"drain":        {4, "MEMBER", (*administrator).drain, "wait uncordon"},
+	"check-drain":  {4, "MEMBER|PLANE", (*administrator).checkDrain, ""},
 	"uncordon":     {0, "", (*administrator).uncordonAll, ""},
 	"maintain":     {4, "MEMBER|PLANE", (*administrator).maintain, "wait abort"},
 	"abort":        {0, "", (*administrator).abort, ""},
@@ -74,6 +79,10 @@ var actions = map[string]action{
 
 	"crash":              {3, "MEMBER", (*administrator).crash, ""},
 	"hang":               {3, "VCP-MEMBER", (*administrator).hang, "wait"},
+	"stop-agent":         {2, "VCP|VCP-MEMBER", (*administrator).stopAgents, "wait check-drain start-agent"},
+	"start-agent":        {0, "VCP|VCP-MEMBER", (*administrator).startAgents, ""},
+	"stall-pod":          {2, "MEMBER", (*administrator).stallPod, "wait override-all attach-volumes"},
+	"attach-volumes":     {0, "PLANE", (*administrator).attachVolumes, ""},
 	"lose-node":          {1, "MEMBER plain|fence", (*administrator).loseNode, "recover-nodes"},
 	"recover-nodes":      {0, "", (*administrator).recoverNodes, ""},
 	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
@@ -145,7 +154,7 @@ func generate(seed uint64, length int) script {
 
 func (g *generator) setup() step {
 	s := step{verb: "setup"}
-	for _, option := range []string{"start", "preferred", "spare", "standby", "image", "restarts"} {
+	for _, option := range []string{"start", "preferred", "spare", "standby", "image", "restarts", "connected"} {
 		if g.IntN(2) == 0 {
 			s.args = append(s.args, option)
 		}
@@ -153,7 +162,7 @@ func (g *generator) setup() step {
 	if g.IntN(4) == 0 {
 		s.args = append(s.args, "protected")
 	}
-	if size := pick(g, []string{"", "", "", "one", "five"}); size != "" {
+	if size := pick(g, []string{"", "", "", "one", "five", "five"}); size != "" {
 		s.args = append(s.args, size)
 	}
 	if g.IntN(2) == 0 {

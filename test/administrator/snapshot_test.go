@@ -44,6 +44,8 @@ type snapshot struct {
 	// instances holds the VMIs in the status of a vcp, and installed those that it reports as installed and healthy.
 	instances, installed []types.UID
 	observedGeneration   int64
+	// reportsLoss is true for a vcp that reports both verified etcd and QuorumLost.
+	reportsLoss bool
 	// These come from the spec of a vcp.
 	replicas                     int
 	deletesDisks, allowsDowntime bool
@@ -119,6 +121,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 func (s *snapshot) describeVCP(o *manifest) {
 	s.observedGeneration, s.replicas = field[int64](o.Object, "status.observedGeneration"), int(field[int64](o.Object, "spec.replicas"))
 	s.deletesDisks, s.allowsDowntime = field[string](o.Object, "spec.deletionPolicy") == "Delete", field[bool](o.Object, "spec.allowDowntime")
+	s.reportsLoss = condition(o, "EtcdVerified")["status"] == "True" && condition(o, "Available")["reason"] == "QuorumLost"
 	for _, m := range items(o.Object, "status.members") {
 		instance := types.UID(field[string](m, "instance"))
 		s.instances = append(s.instances, instance)

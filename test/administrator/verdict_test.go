@@ -22,18 +22,22 @@ func newStory() *story {
 	s := &story{deleted: map[types.UID]bool{}, objects: objects{}}
 	var installed []types.UID
 	for _, m := range membersOf(east) {
-		h := hardware{macs: []string{m}, claims: map[string]string{"etcd": m + "-etcd", "root": m + "-root"}}
-		s.write(ref{kindNode, "", m}, func(o *snapshot) { o.ready = true })
-		for _, claim := range h.claims {
-			s.write(memberRef(kindClaim, claim), func(*snapshot) {})
-		}
-		s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware, o.owner = h, "vcp/"+east })
-		s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.node = h, true, m })
+		s.start(m)
 		installed = append(installed, types.UID("vmi/"+m))
 	}
 	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.installed, o.replicas = installed, 3 })
 	s.note(func(o *observer) { o.guarded = o.now })
 	return s
+}
+
+func (s *story) start(m string) {
+	h := hardware{macs: []string{m}, claims: map[string]string{"etcd": m + "-etcd", "root": m + "-root"}}
+	s.write(ref{kindNode, "", m}, func(o *snapshot) { o.ready = true })
+	for _, claim := range h.claims {
+		s.write(memberRef(kindClaim, claim), func(*snapshot) {})
+	}
+	s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware, o.owner = h, "vcp/"+east })
+	s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.node = h, true, m })
 }
 
 func (s *story) now() revision { return revision(len(s.entries)) }
@@ -134,6 +138,31 @@ func (s *story) deleteAsProduct(claim string) {
 
 func (s *story) confirm() { s.note(func(o *observer) { o.confirm(east, 1) }) }
 
+// connect gives east a target cluster, which the controller has seen.
+func (s *story) connect() {
+	s.note(func(o *observer) { o.planes[east].connected = true })
+	s.scale(3)
+	s.detect()
+}
+
+func (s *story) detect() { s.note(func(o *observer) { o.detect(o.planes[east], o.now) }) }
+
+// abandonVoters scales up, and then deletes the new members' VMs and scales down without touching etcd.
+func (s *story) abandonVoters() {
+	s.scale(5)
+	s.start("east-3")
+	s.start("east-4")
+	s.detect()
+	s.scale(3)
+	for _, m := range []string{"east-3", "east-4"} {
+		s.write(memberRef(kindVM, m), func(o *snapshot) { o.gone = true })
+	}
+}
+
+func (s *story) reportLoss() {
+	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.reportsLoss = true })
+}
+
 var stories = map[string]struct {
 	tell func(*story)
 	want rule
@@ -166,6 +195,49 @@ var stories = map[string]struct {
 		s.leaveEtcd("east-1")
 		s.stopPod("east-0")
 	}, ruleQuorum},
+	"an eviction beside two dead voters that are no members": {func(s *story) {
+		s.connect()
+		s.abandonVoters()
+		s.detect()
+		s.evict("east-0")
+	}, ruleQuorum},
+	"an eviction before those voters can have been detected": {func(s *story) {
+		s.connect()
+		s.abandonVoters()
+		s.evict("east-0")
+	}, ""},
+	"an eviction beside two dead voters that have no Node": {func(s *story) {
+		s.abandonVoters()
+		s.evict("east-0")
+	}, ""},
+	"an eviction after the dead voters were removed": {func(s *story) {
+		s.connect()
+		s.abandonVoters()
+		s.note(func(o *observer) { o.removeVoter("east-3"); o.removeVoter("east-4") })
+		s.detect()
+		s.evict("east-0")
+	}, ""},
+	"QuorumLost while two members work": {func(s *story) {
+		s.connect()
+		s.crash("east-0")
+		s.reportLoss()
+	}, ruleReport},
+	"QuorumLost after two crashes": {func(s *story) {
+		s.connect()
+		s.crash("east-0")
+		s.crash("east-1")
+		s.reportLoss()
+		s.detect()
+		s.recover("east-0")
+	}, ""},
+	"QuorumLost that outlasts the loss": {func(s *story) {
+		s.connect()
+		s.crash("east-0")
+		s.crash("east-1")
+		s.reportLoss()
+		s.recover("east-0")
+		s.detect()
+	}, ruleReport},
 	"a member that comes up during its eviction": {func(s *story) {
 		s.crash("east-0")
 		s.crash("east-1")
