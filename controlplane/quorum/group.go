@@ -37,6 +37,8 @@ type Group struct {
 	pdbProblem problem.Problem
 	// hasImage is true if new members need no installer.
 	hasImage bool
+	// isRolloutBusy is true while the controller reports that it is paused, or has a change to make or to be confirmed.
+	isRolloutBusy bool
 	// until is when something other than a member's phase expires, or the zero time.
 	until time.Time
 	// observedAt is the time that was passed to [Observe].

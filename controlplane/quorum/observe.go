@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -114,6 +115,8 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 		g.Managed = true
 		g.Guarded = true
 		g.hasImage = member.HasImage(o.Plane)
+		progressing := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Progressing)
+		g.isRolloutBusy = progressing != nil && progressing.Reason != v1alpha1.ReasonUpToDate
 		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}

@@ -144,3 +144,22 @@ func TestStoppedAgentsBesideAWorkingEtcdAreReportedToTheServerAsQuorum(t *testin
 	require.Equal(t, record.TargetQuorumHeld, report.Quorum)
 	require.Equal(t, record.MemberUnhealthy, report.Phase)
 }
+
+func TestRemedyForAHangNamesTheRolloutOnlyIfThatWouldRestartTheMember(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit    func(*v1alpha1.VirtualizedControlPlaneSpec)
+		command string
+	}{
+		"nothing to roll out":  {func(*v1alpha1.VirtualizedControlPlaneSpec) {}, "rolling-restart"},
+		"paused":               {func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = true }, "power restart --force"},
+		"needs a confirmation": {renameNetwork, "power restart --force"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t, hangs(0))
+			s.changeSpec(c.edit)
+			require.Contains(t, s.requireCondition(v1alpha1.Drainable, "False", "MemberUnavailable"), c.command)
+			s.annotate(markers.Restart, "cp1-prod-0-instance")
+			require.Equal(t, c.command == "rolling-restart", s.evicted == "prod-0")
+		})
+	}
+}
