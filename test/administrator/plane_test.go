@@ -243,14 +243,15 @@ func (a *administrator) repair(args []string) {
 // script meets similar states there.
 func (a *administrator) wait([]string) {
 	limit := time.Duration(a.slowness) * 2 * time.Second
-	quiet := limit / 6
+	reaction := limit / 6
+	quiet := reaction
 	// A member is healthy only after the next poll.
 	if a.connected {
-		limit += 2 * pollInterval
+		limit += pollInterval
 		quiet += pollInterval
 	}
-	for began := time.Now(); time.Since(began) < limit; time.Sleep(quiet / 8) {
-		if time.Since(began) > quiet && a.history.quietFor() > quiet {
+	for began := time.Now(); time.Since(began) < limit; time.Sleep(reaction / 8) {
+		if time.Since(began) > reaction && a.history.quietFor() > quiet {
 			return
 		}
 	}

@@ -178,6 +178,9 @@ func (a *administrator) replaceWithConsent(r refusal) bool {
 	if a.specs[plane] == nil || old == nil {
 		return false
 	}
+	if a.connected && !a.leaveForReplacement(r.member) {
+		return false
+	}
 	a.history.note(func(o *observer) { o.forfeit(r.member) })
 	p := a.start("replace", r.member, "-n", a.namespaces[plane], "--left-etcd", "--yes", "--again", "--timeout", (*patience / 2).String())
 	harness.Eventually(a, func() bool {
@@ -190,6 +193,20 @@ func (a *administrator) replaceWithConsent(r refusal) bool {
 		return vm == nil || vm.uid != old.uid
 	}, "replace deletes the VM or ends")
 	return true
+}
+
+// leaveForReplacement powers the member off and removes it from etcd, if a majority stays up. The command refuses a member
+// that a connected target cluster shows to work.
+func (a *administrator) leaveForReplacement(name string) bool {
+	voters := a.history.observe(never).planes[planeOf(name)].voters()
+	up := slices.DeleteFunc(slices.Clone(voters), func(m *member) bool { return m.name == name || m.down != never })
+	if len(up) <= len(voters)/2 {
+		return false
+	}
+	a.history.note(func(o *observer) { o.forfeit(name) })
+	a.patch(memberRef(kindVM, name), "spec: {runStrategy: Halted}")
+	a.briefly(func() bool { return a.history.latest(memberRef(kindVMI, name)) == nil })
+	return a.retireVoter(refusal{member: name})
 }
 
 // overrideRefusal names every control plane on the node, because a second command would replace the first.
