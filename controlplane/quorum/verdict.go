@@ -65,13 +65,14 @@ func printable(p problem.Problem) problem.Problem {
 
 // findsFault reports whether the target cluster has answered with a problem of this VMI. v may be nil.
 func (v *Verdict) findsFault(instance types.UID) bool {
-	isAnswer := v != nil && !v.Unknown && v.Instance == instance
-	return isAnswer && v.problem().Exists()
+	isAboutInstance := v != nil && !v.Unknown && v.Instance == instance
+	return isAboutInstance && v.problem().Exists()
 }
 
-// mayHaveVoted reports whether the target cluster has answered while the member had a VMI, and has not shown it to be down.
-func (v *Verdict) mayHaveVoted() bool {
-	hasAnswered := !v.Unknown && !v.NotConnected
-	wasDown := v.Instance == "" || v.problem().Exists() && !v.Inconclusive
-	return hasAnswered && !wasDown
+// isAnswer reports whether the verdict comes from the target cluster.
+func (v *Verdict) isAnswer() bool { return v.Version != 0 && !v.Unknown && !v.NotConnected }
+
+// showsDown reports whether the member had no VMI when the target cluster answered, or failed a check.
+func (v *Verdict) showsDown() bool {
+	return v.Instance == "" || v.problem().Exists() && !v.Inconclusive
 }

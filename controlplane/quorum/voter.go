@@ -68,18 +68,24 @@ func (g *Group) HasFailingVoter() bool {
 // mayHaveKeptQuorum is for a control plane with too few working members by our count. A cluster that answers has quorum, so
 // the members that were down at its last answer may never have joined etcd, or have left it.
 func (g *Group) mayHaveKeptQuorum() bool {
-	atLastAnswer := g.OtherNodes.Working
-	stillRunning := g.OtherNodes.Working
+	voters := g.OtherNodes.Working
+	running := g.OtherNodes.Working
 	for _, m := range g.Members {
-		if !m.storedVerdict.mayHaveVoted() {
+		verdict := &m.storedVerdict
+		if !verdict.isAnswer() {
 			continue
 		}
-		atLastAnswer++
-		if m.storedVerdict.Instance == m.Instance {
-			stillRunning++
+		isSameGuest := verdict.Instance == m.Instance
+		mayHaveComeUpSince := m.MayVote() && !isSameGuest || m.Phase == v1alpha1.MemberStarting
+		if verdict.showsDown() && !mayHaveComeUpSince {
+			continue
+		}
+		voters++
+		if isSameGuest || mayHaveComeUpSince {
+			running++
 		}
 	}
-	return stillRunning >= record.Majority(atLastAnswer)
+	return running >= record.Majority(voters)
 }
 
 // hasLeftEtcd also applies to a VM that Plane does not own, because counting it as a voter would let a real one go.

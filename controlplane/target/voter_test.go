@@ -218,6 +218,22 @@ func TestLossOfQuorumShowsBeforeTheNextCheck(t *testing.T) {
 	require.Equal(t, quorum.Lost, s.observe().State())
 }
 
+func TestMemberThatHasStartedSinceTheLastCheckMayHoldQuorumDuringAScaleUp(t *testing.T) {
+	for name, wasDown := range map[string]bool{"it was up at that check": false, "it was down": true} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.Replicas = 5 })
+			s.settle(kubeadm)
+			s.stopFirstMember()
+			if wasDown {
+				s.verdicts()
+			}
+			s.startFirstMember("next")
+			require.NoError(t, s.client.Delete(t.Context(), &s.objects.Instances[1]))
+			require.Equal(t, quorum.Unknown, s.observe().State())
+		})
+	}
+}
+
 func TestRemedyForAStoppedAgentBesideAWorkingEtcdIsToStartIt(t *testing.T) {
 	s := newTestEnv(t, withoutAgents(0, 1))
 	s.settle(kubeadm)
