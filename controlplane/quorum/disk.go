@@ -32,10 +32,15 @@ func (o *Objects) diskRemedy(m *Member) string {
 	if m.Evidence.Replacing {
 		return "run `kubevirt-redfish replace` again to finish its replacement"
 	}
-	if !o.Controls(m) {
-		return "restore the disk"
+	const giveUp = "unless you can restore the disk, give it up with "
+	if o.Controls(m) {
+		return giveUp + "`kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`"
 	}
-	return "unless you can restore the disk, give it up with `kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`"
+	// Nothing can replace an unmanaged member, but its node must not stay blocked.
+	if m.MayVote() {
+		return giveUp + "`kubevirt-redfish override " + m.Host + " --control-plane " + o.Namespace + "/" + o.Name + " --reason TEXT`"
+	}
+	return "restore the disk"
 }
 
 // explainDisks sets a problem that does not change the phase.

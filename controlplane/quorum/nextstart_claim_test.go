@@ -48,3 +48,11 @@ func TestRemedyForAHangNamesNoRestartThatWouldLoseTheDisk(t *testing.T) {
 	require.Contains(t, blocker(), "prod-0-root is being deleted")
 	require.Contains(t, blocker(), "kubevirt-redfish replace -n cp1 prod-0")
 }
+
+func TestUnmanagedMemberWhoseDiskIsBeingDeletedCanBeGivenUpWithAnOverride(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane = nil
+	o.Claims["prod-0-root"].DeletionTimestamp = new(metav1.NewTime(fixture.Started))
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.Contains(t, g.Blocker(g.Members[0]), "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod --reason TEXT`")
+}

@@ -29,6 +29,7 @@ var remedies = []remedy{
 	{`check its etcd, API server`, (*administrator).finishScaleDown},
 	{`check the target cluster's etcd members`, (*administrator).restoreQuorum},
 	{`as a clone does`, (*administrator).removeClone},
+	{`label its VM`, (*administrator).labelVM},
 	{`add a node`, (*administrator).makeRoom},
 	{`set allowDowntime`, (*administrator).allowDowntime},
 	{`back into the VM`, func(a *administrator, r refusal) bool { return a.cancelMigration(r.member) }},
@@ -116,6 +117,10 @@ func (a *administrator) restoreQuorum(r refusal) bool {
 func (a *administrator) removeClone(r refusal) bool {
 	a.deleteVM([]string{r.member})
 	return true
+}
+
+func (a *administrator) labelVM(r refusal) bool {
+	return a.patch(memberRef(kindVM, r.member), "metadata: {labels: {%s: %s}}", clusterLabel, planeOf(r.member))
 }
 
 func (a *administrator) restartVM(r refusal) bool {
