@@ -99,15 +99,13 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 		return ""
 	}
 	next := d.current
-	awaitsNode := next.State == Installing && e.Data == v1alpha1.DataBlank
-	isBlank := next.State == Blank || awaitsNode
 	switch {
 	case d.Unpopulated && next.State == Blank && !leaving: // also if the member is installed on its other disks
 	case e.Installed && d.isRoot:
 		next = Record{State: Installed, Volume: d.Claim.Spec.VolumeName}
 	case e.Installed, next.isUsed():
 		next = Record{State: Used, Volume: d.Claim.Spec.VolumeName}
-	case isBlank && leaving:
+	case leaving && e.isStillBlank(next):
 		next = Record{State: Blank, For: d.Claim.UID}
 	}
 	next.Version = recordVersion
@@ -115,4 +113,10 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 		return ""
 	}
 	return next.String()
+}
+
+// isStillBlank includes a disk whose record is ahead of its first guest, which has yet to get a node.
+func (e *Evidence) isStillBlank(r Record) bool {
+	awaitsNode := r.State == Installing && e.Data == v1alpha1.DataBlank
+	return r.State == Blank || awaitsNode
 }
