@@ -24,15 +24,26 @@ func Verify(ctx context.Context, server string, client *http.Client, group *quor
 	if len(state.nodes.Items) == 0 {
 		return errors.New("it has no control plane nodes, so it is the wrong cluster or cannot be connected: " + withoutNodes)
 	}
-	for i := range state.nodes.Items {
-		node := &state.nodes.Items[i]
-		owns := func(m machine) bool { return m.hasUUIDOf(node) || m.hasNameOf(node) && !isOtherMachine(node, m) }
-		if !slices.ContainsFunc(machinesOf(group), owns) {
-			return fmt.Errorf("wrong cluster: its control plane node %.80q is not a member of %s; "+
-				"if it is left from a scale-down, remove it from etcd and delete its Node", node.Metadata.Name, group)
-		}
+	return checkNodes(state.nodes.Items, group)
+}
+
+// checkNodes fails if a control plane node belongs to no member.
+func checkNodes(nodes []item, group *quorum.Group) error {
+	isOfMember := func(node item) bool {
+		return slices.ContainsFunc(machinesOf(group), func(m machine) bool {
+			return m.hasUUIDOf(&node) || m.hasNameOf(&node) && !isOtherMachine(&node, m)
+		})
 	}
-	return nil
+	others := slices.DeleteFunc(slices.Clone(nodes), isOfMember)
+	if len(others) == 0 {
+		return nil
+	}
+	err := fmt.Errorf("wrong cluster: its control plane node %.80q is not a member of %s", others[0].Metadata.Name, group)
+	// Without any member it is somebody else's cluster, which this advice would harm.
+	if len(others) == len(nodes) {
+		return err
+	}
+	return fmt.Errorf("%w; if it is left from a scale-down, remove it from etcd and delete its Node", err)
 }
 
 // isOtherMachine tells apart clusters whose nodes have the same names. Without SMBIOS, as on s390x, a node reports its

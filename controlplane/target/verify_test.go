@@ -34,6 +34,7 @@ func TestVerifyRejectsOtherClusters(t *testing.T) {
 			require.NoError(t, err, name)
 		} else {
 			require.ErrorContains(t, err, c.want, name)
+			require.Equal(t, name == "another node", strings.Contains(err.Error(), "remove it from etcd"), name)
 		}
 	}
 }
