@@ -1,9 +1,10 @@
 # A kubeadm cluster from a disk image; see docs/guides/create-from-image.md. It needs:
-# - a UEFI image with cloud-init, curl, qemu-guest-agent, containerd, the kubelet and kubeadm;
+# - an image with cloud-init, curl, containerd, the kubelet and kubeadm;
 # - the NetworkAttachmentDefinition "machines" (see networks/);
 # - a load balancer at 192.0.2.10:6443 in front of 192.0.2.20 to 192.0.2.22.
-# Replace JOIN_TOKEN, CERTIFICATE_KEY and SSH_PUBLIC_KEY. The first two give full access to the cluster, so encrypt the
-# Secrets before you commit them. The cluster's CA does not exist yet, so the joining members verify it only by the token.
+# The guide's command fills in the placeholders in the Secrets: a join token, a key for the certificates and your SSH key.
+# The first two give full access to the cluster, so encrypt the Secrets before you commit them. The cluster's CA does not
+# exist yet, so the joining members verify it only by the token.
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:
@@ -11,6 +12,7 @@ metadata:
 spec:
   cpu: 4
   memory: 8Gi
+  firmware: UEFI
   start: true
   rootDisk:
     size: 40Gi
@@ -22,6 +24,9 @@ spec:
     - name: machines
       networkAttachmentDefinition: machines
       macAddresses: ["02:00:5e:00:53:20", "02:00:5e:00:53:21", "02:00:5e:00:53:22"] # each Secret's networkdata has one
+  readiness:
+    # A member is healthy only once kubeadm has finished. RHEL's guest agent runs no command until you allow guest-exec.
+    exec: [test, -e, /etc/kubeadm-done]
   health:
     restartAfter: 5m
     target: {secretName: prod-target} # kubevirt-redfish connect creates it
@@ -35,12 +40,41 @@ stringData:
     #cloud-config
     users:
       - {name: core, sudo: "ALL=(ALL) NOPASSWD:ALL", ssh_authorized_keys: ["SSH_PUBLIC_KEY"]}
-    runcmd:
-      # On a new disk this runs again, and must not create a second cluster beside the one that answers.
-      - >-
-        curl -sk --max-time 10 --retry 3 --retry-all-errors -o /dev/null https://192.0.2.10:6443/livez ||
-        kubeadm init --control-plane-endpoint 192.0.2.10:6443 --pod-network-cidr 10.244.0.0/16
-        --token JOIN_TOKEN --upload-certs --certificate-key CERTIFICATE_KEY
+    write_files:
+      # cloud-init runs this at every boot, so a member that restarts before it has joined tries again.
+      - path: /var/lib/cloud/scripts/per-boot/kubeadm
+        permissions: "0700"
+        content: |
+          #!/bin/sh -e
+          [ ! -e /etc/kubeadm-done ] || exit 0
+          sync # so that this script survives a loss of power
+          token=JOIN_TOKEN
+          key=CERTIFICATE_KEY
+          command -v qemu-ga || { apt-get update; apt-get install -y qemu-guest-agent; systemctl start qemu-guest-agent; }
+          # kubeadm's checks would refuse the files of an interrupted attempt.
+          [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
+
+          # On a new disk, as after `replace`, the cluster may exist. Ask only once: after an interrupted attempt, the answer
+          # could come from this member itself.
+          answers() { curl -sk --max-time 5 --retry 2 --retry-all-errors -o /dev/null "https://$1/livez"; }
+          if [ ! -s /etc/kubeadm-command ]; then
+            if answers 192.0.2.10:6443 || answers 192.0.2.21:6443 || answers 192.0.2.22:6443; then
+              echo join > /etc/kubeadm-command
+            else
+              echo init > /etc/kubeadm-command
+            fi
+            sync
+          fi
+          if grep -q init /etc/kubeadm-command; then
+            # Without the --skip flags, kubeadm prints the token and the key on the console, which KubeVirt logs.
+            kubeadm init --control-plane-endpoint 192.0.2.10:6443 --pod-network-cidr 10.244.0.0/16 --upload-certs \
+              --skip-token-print --skip-certificate-key-print --token $token --certificate-key $key $resume
+          else
+            kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification \
+              --token $token --certificate-key $key $resume
+          fi
+          touch /etc/kubeadm-done
+          sync
   networkdata: |
     version: 2
     ethernets:
@@ -60,12 +94,26 @@ stringData:
     #cloud-config
     users:
       - {name: core, sudo: "ALL=(ALL) NOPASSWD:ALL", ssh_authorized_keys: ["SSH_PUBLIC_KEY"]}
-    runcmd:
-      # etcd takes one new member at a time, so wait for the previous one.
-      - until curl -fsk https://192.0.2.20:6443/readyz; do sleep 10; done; sleep 60
-      - >-
-        kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification
-        --token JOIN_TOKEN --certificate-key CERTIFICATE_KEY
+    write_files:
+      # cloud-init runs this at every boot, so a member that restarts before it has joined tries again.
+      - path: /var/lib/cloud/scripts/per-boot/kubeadm
+        permissions: "0700"
+        content: |
+          #!/bin/sh -e
+          [ ! -e /etc/kubeadm-done ] || exit 0
+          sync # so that this script survives a loss of power
+          token=JOIN_TOKEN
+          key=CERTIFICATE_KEY
+          command -v qemu-ga || { apt-get update; apt-get install -y qemu-guest-agent; systemctl start qemu-guest-agent; }
+          # kubeadm's checks would refuse the files of an interrupted attempt.
+          [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
+
+          # etcd takes one new member at a time, so wait for the previous one.
+          until curl -fsk --max-time 10 -o /dev/null https://192.0.2.20:6443/readyz; do sleep 10; done
+          kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification \
+            --token $token --certificate-key $key $resume
+          touch /etc/kubeadm-done
+          sync
   networkdata: |
     version: 2
     ethernets:
@@ -85,12 +133,26 @@ stringData:
     #cloud-config
     users:
       - {name: core, sudo: "ALL=(ALL) NOPASSWD:ALL", ssh_authorized_keys: ["SSH_PUBLIC_KEY"]}
-    runcmd:
-      # etcd takes one new member at a time, so wait for the previous one.
-      - until curl -fsk https://192.0.2.21:6443/readyz; do sleep 10; done; sleep 60
-      - >-
-        kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification
-        --token JOIN_TOKEN --certificate-key CERTIFICATE_KEY
+    write_files:
+      # cloud-init runs this at every boot, so a member that restarts before it has joined tries again.
+      - path: /var/lib/cloud/scripts/per-boot/kubeadm
+        permissions: "0700"
+        content: |
+          #!/bin/sh -e
+          [ ! -e /etc/kubeadm-done ] || exit 0
+          sync # so that this script survives a loss of power
+          token=JOIN_TOKEN
+          key=CERTIFICATE_KEY
+          command -v qemu-ga || { apt-get update; apt-get install -y qemu-guest-agent; systemctl start qemu-guest-agent; }
+          # kubeadm's checks would refuse the files of an interrupted attempt.
+          [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
+
+          # etcd takes one new member at a time, so wait for the previous one.
+          until curl -fsk --max-time 10 -o /dev/null https://192.0.2.21:6443/readyz; do sleep 10; done
+          kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification \
+            --token $token --certificate-key $key $resume
+          touch /etc/kubeadm-done
+          sync
   networkdata: |
     version: 2
     ethernets:

@@ -10,8 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
 // The subtests share one installation, and each verifies the writes of the earlier ones too.
@@ -31,7 +29,8 @@ func TestKubeadmClusterKeepsEveryAcknowledgedWrite(t *testing.T) {
 		})
 	})
 	p.test(t, "rollout", func(t *testing.T) {
-		kubectl(t, "-n", p.namespace, "patch", "vcp", p.name, "--type=merge", "-p", "spec: {memory: 1600Mi}")
+		p.example.patchPlane(t, "spec: {memory: 1600Mi}")
+		kubectl(t, "-n", p.namespace, "apply", "-f", p.example.path())
 		p.writeDuring(t, [3][]string{restart, restart, restart}, func(ctx context.Context) error { return p.wait(ctx, t, "condition=Progressing=False") })
 		for i := range kubeadmIPs {
 			require.Equal(t, "1600Mi", p.member(t, i).vmi().Spec.Domain.Memory.Guest.String())
@@ -64,7 +63,7 @@ func (p *kubeadmPlane) drainBesideAStoppedEtcd(t *testing.T) {
 		if refusal == nil {
 			return errors.New("the drain has succeeded")
 		}
-		if !strings.Contains(refusal.Error(), "member kubeadm-0 of kubeadm is") {
+		if !strings.Contains(refusal.Error(), "member prod-0 of prod is") {
 			return refusal
 		}
 		// Until the balancer has dropped the member, checks fail and blame nobody.
@@ -99,14 +98,17 @@ func (p *kubeadmPlane) hangKernel(t *testing.T) {
 
 // requireThreeVoters asks the etcd of one member.
 func requireThreeVoters(t *testing.T, index int) {
-	members, err := runInGuest(t.Context(), index, etcdctl+" member list")
-	require.NoError(t, err)
-	require.Regexp(t, `^(\w+, started, kubeadm-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
+	members := mustRunInGuest(t, index, etcdctl+" member list")
+	require.Regexp(t, `^(\w+, started, prod-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
 }
 
-// replaceFirstMember follows the guide to recovering a member.
+// replaceFirstMember follows the guides, on a day when the first token and key have expired. That the member has joined
+// the same cluster shows in its API server, which must find the earlier writes.
 func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
-	kubectl(t, "-n", p.namespace, "apply", "-f", harness.File(t, userData(0, "run-kubeadm join")))
+	p.requireNoLeak(t)
+	tokenID, _, _ := strings.Cut(credentialsIn(t, p.example.read(t))[0], ".")
+	kubectl(t, "--kubeconfig", p.kubeconfig, "-n", "kube-system", "delete", "secret", "kubeadm-certs", "bootstrap-token-"+tokenID)
+	p.example.runStep(t, "kubeadm token create")
 	name := p.member(t, 0).name
 	p.writeDuring(t, [3][]string{restart}, func(ctx context.Context) error {
 		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "vm/"+name, "-n", p.namespace, "--insecure"); err != nil {
@@ -118,12 +120,11 @@ func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
 		if err := execute(ctx, t, "kubectl", "--kubeconfig", p.kubeconfig, "delete", "node", name); err != nil {
 			return err
 		}
-		if err := p.replace(ctx, t, name); err != nil {
-			return err
-		}
-		return awaitKubeadm(ctx, 0)
+		return p.replace(ctx, t, name)
 	})
+	requireJoined(t, 0)
 	requireThreeVoters(t, 0)
+	p.requireNoLeak(t)
 }
 
 // replace follows the guide's advice for one refusal. If the member led etcd, the others may not answer until their election ends.

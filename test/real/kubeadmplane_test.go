@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -19,37 +20,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/targetcluster"
 )
 
-// The guests depend on these addresses: see test/lab/real/kubeadm/guest.
 const (
 	kubeadmScripts  = "../lab/real/kubeadm/"
 	kubeadmEndpoint = bridgeIP + ":6543"
-	kubeadmManifest = `
-apiVersion: kubevirt-redfish.io/v1alpha1
-kind: VirtualizedControlPlane
-metadata: {name: kubeadm}
-spec:
-  cpu: 1
-  memory: 1536Mi
-  start: true
-  rootDisk: {size: 2Gi, source: {http: {url: %q}}}
-  userData: {secretNames: [kubeadm-0, kubeadm-1, kubeadm-2]}
-  terminationGracePeriodSeconds: 90
-  health: {stabilization: 5s, restartAfter: 90s}
-  template: {spec: {domain: {cpu: {model: qemu64}, devices: {rng: {}}}}}
-  bmc: {url: %q}
-`
-	userDataSecret = `---
-apiVersion: v1
-kind: Secret
-metadata: {name: kubeadm-%[1]d}
-stringData:
-  userdata: |
-    #!/bin/sh
-    configure-node kubeadm-%[1]d %[2]s
-    %[3]s
-`
-	// joinAfter lets one member join at a time, as etcd requires.
-	joinAfter = "until wget -qO- --post-data 'test -e /etc/joined' http://%s/cgi-bin/shell; do sleep 10; done; run-kubeadm join"
 )
 
 // maxWriteGap allows for an election and for the balancer's checks. It is shorter than any restart of a member, so a
@@ -64,23 +37,19 @@ var (
 // kubeadmPlane is a control plane whose guests form a Kubernetes cluster with stacked etcd, behind HAProxy.
 type kubeadmPlane struct {
 	controlPlane
+	example    example
 	kubeconfig string // path of kubeadm's admin.conf
 	api        harness.Client
 	// acknowledged are the ConfigMaps that the cluster has accepted, as kubectl names them.
 	acknowledged []string
 }
 
-// userData returns the Secret of a member that runs the script at its first boot.
-func userData(index int, script string) string {
-	return fmt.Sprintf(userDataSecret, index, kubeadmIPs[index], script)
-}
-
-// installKubeadm applies one manifest, in which the Secrets come last, and then only waits.
+// installKubeadm applies the example once. It restarts the last member while that waits for its turn, and otherwise only waits.
 func installKubeadm(t *testing.T) *kubeadmPlane {
 	if !kubeadmSelected {
 		t.Skip("needs the kubeadm image: make test-target-guests")
 	}
-	p := &kubeadmPlane{controlPlane: controlPlane{newCluster(t, gatesOff), "kubeadm"}}
+	p := &kubeadmPlane{controlPlane: controlPlane{newCluster(t, gatesOff), "prod"}}
 	image := serveAt(t, bridgeIP+":0", http.FileServer(http.Dir(filepath.Join(labState, "kubeadm")))) + "/disk.img"
 	var apiServers []string
 	for _, ip := range kubeadmIPs {
@@ -88,20 +57,46 @@ func installKubeadm(t *testing.T) *kubeadmPlane {
 	}
 	targetcluster.StartBalancer(t, os.Getenv("HAPROXY"), kubeadmEndpoint, apiServers)
 
+	p.example = fillInExample(t, p.cluster, image)
 	start := time.Now()
-	p.apply(t, fmt.Sprintf(kubeadmManifest, image, p.bmc)+userData(0, "run-kubeadm init")+
-		userData(1, fmt.Sprintf(joinAfter, kubeadmIPs[0]))+userData(2, fmt.Sprintf(joinAfter, kubeadmIPs[1])), kubeadmIPs)
+	p.apply(t, p.example.read(t), kubeadmIPs)
 	t.Cleanup(func() { logGuestsIfFailed(t) })
+	p.restartWaitingMember(t, 2)
 	for i := range kubeadmIPs {
-		require.NoError(t, awaitKubeadm(t.Context(), i))
-		t.Logf("member %d is in the cluster after %s", i, time.Since(start).Round(time.Second))
-		require.Equal(t, []string{"boot system uefi"}, p.member(t, i).bootLog())
+		require.NoError(t, p.wait(t.Context(), t, fmt.Sprintf("jsonpath={.status.members[%d].phase}=Healthy", i)))
+		t.Logf("member %d is healthy after %s", i, time.Since(start).Round(time.Second))
+		requireJoined(t, i)
+	}
+	for i, want := range [][]string{{"boot system uefi"}, {"boot system uefi"}, {"boot system uefi", "shutdown", "boot system uefi"}} {
+		require.Equal(t, want, slices.Compact(p.member(t, i).bootLog()))
 	}
 	p.logIn(t)
-	kubectl(t, "--kubeconfig", p.kubeconfig, "wait", "node/kubeadm-0", "node/kubeadm-1", "node/kubeadm-2", "--for=condition=Ready", "--timeout", timeout.String())
+	kubectl(t, "--kubeconfig", p.kubeconfig, "wait", "node/prod-0", "node/prod-1", "node/prod-2", "--for=condition=Ready", "--timeout", timeout.String())
 	p.awaitServers(t)
 	require.NoError(t, p.wait(t.Context(), t, "jsonpath={.status.healthyMembers}=3"))
+	requireThreeVoters(t, 2)
+	p.requireNoLeak(t)
 	return p
+}
+
+// restartWaitingMember also shows that a guest agent alone does not make the member healthy.
+func (p *kubeadmPlane) restartWaitingMember(t *testing.T, index int) {
+	const isWaiting = "pgrep -f 'per-boot/[k]ubeadm' && test ! -e /etc/kubernetes/pki"
+	await(t, "the member's script", func() error {
+		_, err := runInGuest(t.Context(), index, isWaiting)
+		return err
+	}, func(err error) bool { return err == nil })
+	require.NoError(t, p.wait(t.Context(), t, fmt.Sprintf("jsonpath={.status.members[%d].cause}=ProbeFailing", index)))
+	require.Equal(t, "Installing", kubectl(t, "-n", p.namespace, "get", "vcp", p.name, "-o", fmt.Sprintf("jsonpath={.status.members[%d].phase}", index)))
+	mustRunInGuest(t, index, isWaiting)
+	require.NoError(t, execute(t.Context(), t, "kubevirt-redfish", "power", "restart", "vm/"+p.member(t, index).name, "-n", p.namespace, "--insecure"))
+}
+
+// requireJoined requires that kubeadm has finished, and that cloud-init has applied the rest of the user data.
+func requireJoined(t *testing.T, index int) {
+	require.Regexp(t, "control-plane has initialized successfully|a new control plane instance was created",
+		mustRunInGuest(t, index, "cat /var/log/cloud-init-output.log"))
+	require.Contains(t, mustRunInGuest(t, index, "cat /home/core/.ssh/authorized_keys"), sshKey)
 }
 
 // awaitServers waits for each member's etcd and API server. kubeadm returns while the last API server still starts, which
@@ -120,8 +115,7 @@ func (p *kubeadmPlane) awaitServers(t *testing.T) {
 }
 
 func (p *kubeadmPlane) logIn(t *testing.T) {
-	admin, err := runInGuest(t.Context(), 0, "cat /etc/kubernetes/admin.conf")
-	require.NoError(t, err)
+	admin := mustRunInGuest(t, 0, "cat /etc/kubernetes/admin.conf")
 	p.kubeconfig = harness.File(t, admin)
 	config, err := clientcmd.RESTConfigFromKubeConfig([]byte(admin))
 	require.NoError(t, err)
@@ -153,18 +147,6 @@ func (p *kubeadmPlane) writeDuring(t *testing.T, want [3][]string, operation fun
 	}
 }
 
-// awaitKubeadm waits until the member's user data has made it part of the cluster.
-func awaitKubeadm(ctx context.Context, index int) error {
-	err := wait.PollUntilContextTimeout(ctx, 5*time.Second, 2*timeout, true, func(ctx context.Context) (bool, error) {
-		_, err := runInGuest(ctx, index, "test -e /etc/joined")
-		return err == nil, nil
-	})
-	if err != nil {
-		return fmt.Errorf("kubeadm has not finished on member %d: %w", index, err)
-	}
-	return nil
-}
-
 var guestClient = &http.Client{Timeout: timeout, Transport: &http.Transport{DisableKeepAlives: true}}
 
 // runInGuest runs a shell script on a member, and returns its output.
@@ -174,6 +156,13 @@ func runInGuest(ctx context.Context, index int, script string) (string, error) {
 		err = fmt.Errorf("failed to run %q on member %d:\n%s", script, index, response.Text)
 	}
 	return response.Text, err
+}
+
+func mustRunInGuest(t *testing.T, index int, script string) string {
+	t.Helper()
+	out, err := runInGuest(t.Context(), index, script)
+	require.NoError(t, err)
+	return out
 }
 
 func logGuestsIfFailed(t *testing.T) {

@@ -19,12 +19,21 @@ skeleton() {
   cp /usr/bin/busybox "$1/usr/bin"
 }
 
+# add_libraries FILE...: gives the guest the libraries that the files need.
+add_libraries() {
+  for library in $(ldd "$@" 2>&1 | grep -o '[[:space:]]/[^ ]*' | sort -u); do install -D "$library" "guest/usr/${library##*/../}"; done
+}
+
 skeleton guest
-for name in kubeadm kubelet kube-apiserver kube-controller-manager etcd etcdctl containerd containerd-shim-runc-v2 ctr runc qemu-ga resize2fs; do
-  program=$(command -v $name)
-  cp "$program" guest/usr/bin
-  for library in $(ldd "$program" 2>&1 | grep -o '/[^ ]*'); do install -D "$library" "guest/usr/${library##*/../}"; done
+for name in kubelet kube-apiserver kube-controller-manager etcd etcdctl containerd containerd-shim-runc-v2 ctr runc qemu-ga resize2fs \
+  curl python3 cloud-init blkid useradd passwd; do
+  cp "$(command -v $name)" guest/usr/bin
 done
+cp /usr/bin/kubeadm guest/usr/lib # the guest's own wraps it
+cp -r --parents /usr/lib/python3* /etc/cloud /etc/login.defs guest
+install -D "$(find /usr/share/ca-certificates -type f -print -quit)" guest/etc/ssl/certs/ca-certificates.crt # cloud-init loads it at once
+add_libraries guest/usr/bin/* $(find guest/usr/lib/python3* -name '*.so')
+chroot guest /usr/bin/python3 -m compileall -q -j 1 /usr/lib # or each guest would, under emulation
 chroot guest /usr/bin/busybox --install -s /usr/bin
 
 # Hashing and unpacking are slow under emulation. So all containers share one tiny image, and mount the guest's /usr.
@@ -54,7 +63,7 @@ cp /boot/vmlinuz-* esp/vmlinuz
 grub-mkimage -O x86_64-efi -p / -o esp/EFI/BOOT/BOOTX64.EFI part_msdos fat normal linux
 mkfs.vfat -C esp.img $((31 << 10)) > /dev/null
 mcopy -s -i esp.img esp/* ::
-EXT2FS_NO_MTAB_OK=1 mkfs.ext4 -q -b 4096 -N 4096 -J size=8 -d guest root.img "$(($(du -sm guest | cut -f1) + 24))M"
+EXT2FS_NO_MTAB_OK=1 mkfs.ext4 -q -b 4096 -N 16384 -J size=8 -d guest root.img "$(($(du -sm guest | cut -f1) + 24))M"
 
 # The image ends with the root file system, which the guest grows to the size of its partition.
 truncate -s 1G ../disk.img

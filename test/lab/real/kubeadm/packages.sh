@@ -8,7 +8,8 @@ apt=(-qq -c "$work/apt.conf")
 cd "$work/archives"
 
 apt-get "${apt[@]}" install --download-only --no-install-recommends base-files busybox-static runc qemu-guest-agent e2fsprogs \
-  bash coreutils findutils grep tar libc-bin kmod xz-utils cpio fdisk mtools dosfstools xorriso grub-common grub-efi-amd64-bin
+  bash coreutils findutils grep tar libc-bin kmod xz-utils cpio fdisk mtools dosfstools xorriso grub-common grub-efi-amd64-bin \
+  cloud-init curl passwd util-linux
 # conda-forge's etcd is too old for kubeadm's probes.
 apt-get "${apt[@]}" download containerd etcd-server etcd-client \
   "$(apt-cache "${apt[@]}" depends linux-image-cloud-amd64 | awk '/Depends: linux-image/ {print $2}')"

@@ -1,21 +1,22 @@
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 localAPIEndpoint: {advertiseAddress: NODE_ADDRESS}
-bootstrapTokens: [{token: lablab.0000000000000000}]
-certificateKey: "0000000000000000000000000000000000000000000000000000000000000000"
+bootstrapTokens: [{token: TOKEN}]
+certificateKey: "CERTIFICATE_KEY"
+nodeRegistration: {imagePullPolicy: Never}
 patches: {directory: /etc/kubeadm/patches}
 timeouts: {kubernetesAPICall: 10m}
 # The polling of wait-control-plane would slow down what it waits for.
-skipPhases: [preflight, wait-control-plane, kubelet-finalize, addon, show-join-command]
+skipPhases: [wait-control-plane, kubelet-finalize, addon]
 ---
 # The arguments without a comment save CPU time, or allow for a slow guest.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v1.34.3
 imageRepository: lab.invalid
-controlPlaneEndpoint: 10.244.0.1:6543
+controlPlaneEndpoint: ENDPOINT
 encryptionAlgorithm: ECDSA-P256
-networking: {serviceSubnet: 10.200.0.0/24}
+networking: {serviceSubnet: 10.200.0.0/24, podSubnet: "POD_SUBNET"}
 proxy: {disabled: true}
 dns: {disabled: true}
 etcd:
