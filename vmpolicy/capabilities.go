@@ -5,7 +5,6 @@ import (
 
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/util/version"
-	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
@@ -46,15 +45,7 @@ func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Ca
 
 // StorageClass returns the named class, or the default for VMs if name is empty. It returns nil if there is none.
 func StorageClass(classes []storagev1.StorageClass, name string) *storagev1.StorageClass {
-	if name == "" {
-		name = ptr.Deref(storageclass.Default(classes), "")
-	}
-	for i := range classes {
-		if classes[i].Name == name {
-			return &classes[i]
-		}
-	}
-	return nil
+	return storageclass.Find(classes, name)
 }
 
 // Deprecated: Use [Capabilities].

@@ -16,9 +16,11 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	build := cmd.CurrentBuild()
 	factory := cmdutil.Factory{
-		Version: cmd.CurrentBuild().Version,
-		Env:     os.LookupEnv, //nolint:forbidigo // this is main
+		Version:  build.Version,
+		Revision: build.Revision,
+		Env:      os.LookupEnv, //nolint:forbidigo // this is main
 	}
 	return cmd.Run(ctx, os.Args[1:], cmd.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
 }

@@ -2,12 +2,10 @@ package hosting
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
-	admissionv1 "k8s.io/api/admissionregistration/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -35,7 +34,7 @@ const (
 	// staleAnnotation holds [Freshness.Stale].
 	staleAnnotation = markers.Prefix + "stale"
 	// namespacesAnnotation holds [Freshness.Namespaces].
-	namespacesAnnotation = markers.Prefix + "namespaces"
+	namespacesAnnotation = healthlease.NamespacesAnnotation
 )
 
 // FreshnessOf decodes a Lease. One that was never renewed has expired.
@@ -105,50 +104,19 @@ var FreshnessChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) boo
 	return old.Stale != current.Stale || old.Namespaces != current.Namespaces || time.Since(old.Renewed) >= old.Duration
 }}
 
-// freshnessLeases holds every Lease that may be the controller's. If there are several, the earliest expiry counts.
-type freshnessLeases []Freshness
-
-// readFreshness makes one list call, and finds no Lease if that is forbidden. The cache has only the controller's
-// Lease. The CLI also finds tenants' Leases of that name, and then makes a second call to tell them apart.
-func readFreshness(ctx context.Context, r client.Reader) (all freshnessLeases, err error) {
-	var leases coordinationv1.LeaseList
-	// The cache ignores Raw. It would need an index for a field selector.
-	named := &client.ListOptions{Raw: &metav1.ListOptions{FieldSelector: "metadata.name=" + markers.TargetHealthLease}}
-	if err := r.List(ctx, &leases, named, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
-		return nil, fmt.Errorf("failed to read Lease %s: %w", markers.TargetHealthLease, err)
+// readFreshness finds no Lease if it may not list them.
+func readFreshness(ctx context.Context, r client.Reader) (healthlease.Leases, error) {
+	leases, err := healthlease.Read(ctx, r)
+	if apierrors.IsForbidden(err) {
+		return nil, nil
 	}
-	found := slices.DeleteFunc(leases.Items, func(l coordinationv1.Lease) bool { return l.Name != markers.TargetHealthLease })
-	if len(found) > 1 {
-		namespace := controllerNamespace(ctx, r)
-		if i := slices.IndexFunc(found, func(l coordinationv1.Lease) bool { return l.Namespace == namespace }); i >= 0 {
-			found = found[i : i+1]
-		}
-	}
-	for i := range found {
-		all = append(all, FreshnessOf(&found[i]))
-	}
-	return all, nil
+	return leases, err
 }
 
-// controllerNamespace reads it from the guard's webhook, which tenants cannot change. It returns "" if that fails.
-func controllerNamespace(ctx context.Context, r client.Reader) string {
-	var config admissionv1.ValidatingWebhookConfiguration
-	err := r.Get(ctx, client.ObjectKey{Name: markers.Product + "-guard"}, &config)
-	if err != nil || len(config.Webhooks) == 0 || config.Webhooks[0].ClientConfig.Service == nil {
-		return ""
-	}
-	return config.Webhooks[0].ClientConfig.Service.Namespace
-}
-
-// excludes reports whether the controller is limited to other namespaces.
-func (all freshnessLeases) excludes(namespace string) bool {
-	return slices.ContainsFunc(all, func(f Freshness) bool { return !f.Namespaces.Contains(namespace) })
-}
-
-// expiry returns the zero time if there is no Lease.
-func (all freshnessLeases) expiry(plane client.ObjectKey) (earliest time.Time) {
-	for _, f := range all {
-		if t := f.Expiry(plane); earliest.IsZero() || t.Before(earliest) {
+// expiryOf returns the zero time if there is no Lease. Of several, the earliest expiry counts.
+func expiryOf(leases healthlease.Leases, plane client.ObjectKey) (earliest time.Time) {
+	for i := range leases {
+		if t := FreshnessOf(&leases[i]).Expiry(plane); earliest.IsZero() || t.Before(earliest) {
 			earliest = t
 		}
 	}

@@ -1,8 +1,9 @@
 package hosting
 
 import (
-	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 )
 
 // Namespaces lists, separated by commas, the namespaces whose control planes the controller manages. Empty means all.
@@ -19,5 +20,5 @@ func (n Namespaces) Names() []string {
 
 // Contains reports whether the controller manages the namespace's control planes.
 func (n Namespaces) Contains(namespace string) bool {
-	return n == "" || slices.Contains(n.Names(), namespace)
+	return healthlease.Covers(string(n), namespace)
 }

@@ -61,8 +61,8 @@ func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([
 	}
 	for i, key := range keys {
 		all[i].Hosts = hosts
-		all[i].VerdictsExpire = leases.expiry(key)
-		all[i].OutOfScope = leases.excludes(key.Namespace)
+		all[i].VerdictsExpire = expiryOf(leases, key)
+		all[i].OutOfScope = leases.Excludes(key.Namespace)
 	}
 	return all, nil
 }
@@ -143,8 +143,8 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	}
 	var groups []*quorum.Group
 	for key, o := range byKey {
-		o.VerdictsExpire = leases.expiry(key)
-		o.OutOfScope = leases.excludes(key.Namespace)
+		o.VerdictsExpire = expiryOf(leases, key)
+		o.OutOfScope = leases.Excludes(key.Namespace)
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}

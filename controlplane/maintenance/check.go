@@ -157,7 +157,7 @@ func (c *Cluster) describeOutOfScope() []string {
 	if len(planes) == 0 {
 		return nil
 	}
-	return []string{joinTruncated(planes, ", ") + ": guarded but not managed, because the controller is limited to other namespaces; see its --namespaces"}
+	return []string{joinTruncated(planes, ", ") + ": guarded but not managed, because the controller is limited to other namespaces; see the chart value managedNamespaces"}
 }
 
 // risksOn returns one line per risk, naming the affected control planes.

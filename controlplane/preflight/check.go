@@ -48,6 +48,7 @@ func (f *Facts) Check() (report Report) {
 		report.Add("template", Failed.Because("Cannot build the VMs: %v.", f.invalid).WithFix("correct the template; the other checks were skipped"))
 		return report
 	}
+	report = f.checkReferences()
 	for _, c := range checks {
 		results := f.reportUnread(c.needs...)
 		if results == nil {

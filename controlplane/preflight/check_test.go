@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -62,6 +63,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 	state := func(class string) objects {
 		return objects{kubeVirtKey: "spec: {configuration: {vmStateStorageClass: state}}", "StorageClass /state": class}
 	}
+	image := spec("rootDisk: {source: {http: {url: 'http://images.test/os'}}}")
 	for check, cases := range map[Check]map[string]struct {
 		changes    objects
 		wantStatus Status
@@ -125,25 +127,52 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		},
 		"persistent-efi": {"no class": {objects{kubeVirtKey: "spec: {configuration: {vmStateStorageClass: none}}"}, Warning, "cannot"}},
 		"quota": {
-			"overhead":        {hard("requests.memory: 48Gi"), Failed, "49.05Gi needed"},
-			"limits":          {hard("limits.cpu: 24"), Failed, "limits.cpu"},
-			"class":           {hard("fast.storageclass.storage.k8s.io/requests.storage: 300Gi"), Failed, "fast"},
-			"importers":       {hard("pods: 3"), Warning, "6 needed"},
-			"scratch":         {hard("requests.storage: 373Gi"), Warning, "scratch"},
-			"scoped":          {objects{quotaKey: "spec: {hard: {pods: 1}, scopes: [BestEffort]}"}, Warning, "scopes"},
-			"used by others":  {objects{quotaKey: used}, Failed, "280Gi free"},
-			"used by members": {objects{quotaKey: used, "Pod site/p": pod(member, "Running"), "PersistentVolumeClaim site/prod-0-root": ""}, Passed, ""},
+			"overhead":               {hard("requests.memory: 48Gi"), Failed, "49.05Gi needed"},
+			"limits":                 {hard("limits.cpu: 24"), Failed, "limits.cpu"},
+			"class":                  {hard("fast.storageclass.storage.k8s.io/requests.storage: 300Gi"), Failed, "fast"},
+			"importers":              {hard("pods: 3"), Warning, "6 needed"},
+			"scratch":                {hard("requests.storage: 373Gi"), Warning, "scratch"},
+			"CSI, no second claim":   {onCSI.and(hard("requests.storage: 479Gi")), Failed, "to finish even one: it lacks requests.storage (479Gi free, 480.03Gi needed)"},
+			"CSI, one at a time":     {onCSI.and(hard("requests.storage: 481Gi")), Warning, "is tight"},
+			"CSI, all at once":       {onCSI.and(hard("requests.storage: 750Gi")), Passed, ""},
+			"CSI, number of claims":  {onCSI.and(hard("persistentvolumeclaims: 6")), Failed, "7 needed"},
+			"image, no scratch":      {onCSI.and(image).and(hard("requests.storage: 600Gi")), Failed, "607.23Gi needed"},
+			"image needs no ISO":     {image.and(hard("requests.storage: 742Gi")), Passed, ""},
+			"disks exist":            {onCSI.and(image).and(populated).and(hard("requests.storage: 1Gi")), Passed, ""},
+			"unfinished disk counts": {onCSI.and(importing("479Gi")), Failed, "temporary claims"},
+			"its claims count once":  {onCSI.and(importing("481Gi")), Warning, "is tight"},
+			"scoped":                 {objects{quotaKey: "spec: {hard: {pods: 1}, scopes: [BestEffort]}"}, Warning, "scopes"},
+			"used by others":         {objects{quotaKey: used}, Failed, "280Gi free"},
+			"used by members":        {objects{quotaKey: used, "Pod site/p": pod(member, "Running"), "PersistentVolumeClaim site/prod-0-root": ""}, Passed, ""},
 		},
+		"image": {
+			"address":         {image, NotChecked, "controller does not check the image's address"},
+			"login":           {spec("rootDisk: {source: {http: {url: 'http://images.test/os', secretRef: login}}}"), Warning, "Secret site/login does not exist"},
+			"source PVC":      {spec("rootDisk: {source: {pvc: {name: os}}}"), Warning, "site/os does not exist"},
+			"existing source": {spec("rootDisk: {source: {pvc: {name: os}}}").and(objects{"PersistentVolumeClaim site/os": ""}), Passed, "can be cloned"},
+			"DataSource":      {spec("rootDisk: {sourceRef: {name: os}}"), Warning, "DataSource site/os does not exist"},
+		},
+		"user-data": {
+			"absent": {spec("userData: {secretNames: [data]}"), Warning, "Secret data does not exist"},
+			"empty":  {spec("userData: {secretNames: [data]}").and(objects{"Secret site/data": ""}), Warning, "nothing under the key userdata"},
+			"sound":  {spec("userData: {secretNames: [data]}").and(objects{"Secret site/data": "data: {userdata: eA==}"}), Passed, ""},
+		},
+		"bmc-secret": {
+			"unlabelled":      {spec("bmc: {secretNames: [login]}").and(objects{"Secret site/login": ""}), Warning, "label"},
+			"other namespace": {spec("bmc: {secretNames: [other/login]}"), Failed, "in this namespace"},
+		},
+		"volumes": {"Secret": {spec("template: {spec: {volumes: [{name: s, secret: {secretName: keys}}]}}"), Warning, "Secret site/keys does not exist"}},
 		"limit-range": {
 			"wide":    {limit("type: Container, max: {memory: 20Gi}"), Passed, "admits"},
 			"maximum": {limit("type: Pod, max: {memory: 16Gi}"), Failed, "maximum"},
 			"minimum": {limit("type: Container, min: {memory: 1Gi}"), Failed, "importer"},
 			"default": {limit("type: Container, default: {memory: 1Gi}"), Failed, "default limit"},
 			"ratio":   {limit("type: Container, maxLimitRequestRatio: {cpu: 2}"), Failed, "2 times"},
-			"PVC":     {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk root"},
+			"PVC":     {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk prod-0-root"},
 		},
 		"network": {
 			"absent":             {spec("networks: [{name: m, networkAttachmentDefinition: foreign/machines}]"), Failed, "not exist"},
+			"binding plugin":     {spec("networks: [{name: pod, binding: l2bridge}]"), Failed, "l2bridge"},
 			"masquerade":         {spec("networks: [{name: pod}]"), Warning, "masquerade"},
 			"macvlan":            {objects{networkKey: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},
 			"sriov":              {objects{networkKey: cni(`"type": "sriov"`)}, Failed, "binding"},
@@ -260,6 +289,27 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			})
 		}
 	}
+}
+
+var (
+	onCSI     = objects{classKey: "provisioner: csi.test", "CSIDriver /csi.test": ""}
+	populated = objects{"PersistentVolumeClaim site/prod-0-root": "", "PersistentVolumeClaim site/prod-1-root": "", "PersistentVolumeClaim site/prod-2-root": ""}
+)
+
+// importing has an unfinished disk with its temporary claim, under a quota.
+func importing(hard string) objects {
+	const claim = "spec: {storageClassName: fast, resources: {requests: {storage: 120Gi}}}"
+	annotations := fmt.Sprintf("{cdi.kubevirt.io/storage.contentType: kubevirt, %s: %q}", member.RecordAnnotation, member.BlankRecord("plane"))
+	return objects{
+		"PersistentVolumeClaim site/prod-0-root": "{metadata: {uid: a, annotations: " + annotations + "}, " + claim + "}",
+		"PersistentVolumeClaim site/prime-a":     claim,
+		quotaKey:                                 "{spec: {hard: {requests.storage: " + hard + "}}, status: {used: {requests.storage: 240Gi}}}",
+	}
+}
+
+func TestImageIsNotCheckedOnceTheDisksExist(t *testing.T) {
+	gone := objects{planeKey: "spec: {rootDisk: {source: {pvc: {name: deleted}}}}"}
+	require.Empty(t, resultsOf(reportOf(t, clusterWith(t, gone.and(populated))), "image"))
 }
 
 func resultsOf(report Report, check Check) Report {

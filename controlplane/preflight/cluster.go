@@ -33,6 +33,8 @@ type cluster struct {
 	requested map[string]map[client.ObjectKey]quota.Amounts
 	classes   []storagev1.StorageClass
 	profiles  map[string][]cdiv1.ClaimPropertySet
+	// drivers names the CSIDrivers.
+	drivers []string
 	// volumeAffinity samples one PV's node affinity per storage class.
 	volumeAffinity map[string]*corev1.VolumeNodeAffinity
 	// owners is keyed by canonical MAC or IP address.
@@ -75,6 +77,7 @@ func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister)
 func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 	c, l := readPlatform(ctx, reader)
 	forEach(ctx, l, listOf(kindPVs, &corev1.PersistentVolumeList{}), func(o *corev1.PersistentVolume) { c.volumeAffinity[o.Spec.StorageClassName] = o.Spec.NodeAffinity })
+	forEach(ctx, l, listOf(kindDrivers, &storagev1.CSIDriverList{}), func(o *storagev1.CSIDriver) { c.drivers = append(c.drivers, o.Name) })
 	forEach(ctx, l, listOf(kindNodes, &corev1.NodeList{}), c.addNode)
 	forEach(ctx, l, listOf(kindAllPods, &corev1.PodList{}), c.addPod)
 	forEach(ctx, l, listOf(kindServices, &corev1.ServiceList{}), c.addService)

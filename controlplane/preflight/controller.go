@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	// retryAfter is the recheck interval after a failure.
+	// retryAfter is the recheck interval after a failure or a provisional warning.
 	retryAfter = 3 * time.Minute
 	// snapshotTTL is how long control planes share one cluster snapshot.
 	snapshotTTL     = 30 * time.Second
@@ -36,7 +36,7 @@ const (
 )
 
 // AddTo registers the controller for the PreflightPassed condition. It checks each generation once, and periodically
-// while it fails. Its RBAC rules are in manifests/base/controller/preflight.yaml.
+// while it fails or warns of something that may end by itself. Its RBAC rules are in manifests/base/controller/preflight.yaml.
 func AddTo(mgr manager.Manager, recorder events.EventRecorder) error {
 	return AddForNamespaces(mgr, recorder, "")
 }
@@ -60,6 +60,9 @@ type reconciler struct {
 	resolve  Resolver
 	now      func() time.Time
 
+	// provisional has the keys of the control planes whose last check is to be repeated.
+	provisional sync.Map
+
 	// mu is held while the snapshot is read, so that other workers wait for it. Errors are cached too.
 	mu      sync.Mutex
 	cluster *cluster
@@ -78,28 +81,44 @@ func currentCondition(plane *v1alpha1.VirtualizedControlPlane) *metav1.Condition
 func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (next reconcile.Result, err error) {
 	plane := &v1alpha1.VirtualizedControlPlane{}
 	if err := r.cached.Get(ctx, request.NamespacedName, plane); err != nil {
+		r.provisional.Delete(request.NamespacedName)
 		return next, client.IgnoreNotFound(err)
 	}
-	if c := currentCondition(plane); plane.DeletionTimestamp != nil || c != nil && c.Status == metav1.ConditionTrue {
-		return next, nil
-	}
-	if isBeingAdopted(plane) { // its own VMs would count as someone else's
+	if !r.needsCheck(plane) {
 		return next, nil
 	}
 	facts, err := r.readFacts(ctx, plane)
 	if err != nil {
 		return next, err
 	}
-	condition := facts.Check().condition(plane.Generation)
+	report := facts.Check()
+	condition := report.condition(plane.Generation)
 	switch err := apiretry.OnConflict(func() error { return r.setCondition(ctx, plane, condition) }); {
 	case apierrors.IsConflict(err):
 		next.RequeueAfter = time.Second
 	case err != nil:
 		return next, client.IgnoreNotFound(err)
-	case condition.Status == metav1.ConditionFalse:
+	case condition.Status == metav1.ConditionFalse || facts.isProvisional(report):
+		r.provisional.Store(request.NamespacedName, true)
 		next.RequeueAfter = retryAfter
+	default:
+		r.provisional.Delete(request.NamespacedName)
 	}
 	return next, nil
+}
+
+func (r *reconciler) needsCheck(plane *v1alpha1.VirtualizedControlPlane) bool {
+	if plane.DeletionTimestamp != nil || isBeingAdopted(plane) { // in an adoption, its own VMs would count as someone else's
+		return false
+	}
+	c := currentCondition(plane)
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return true
+	}
+	// A new leader does not know which warnings are provisional. Those keep a control plane from being provisioned.
+	mayBeProvisional := c.Reason != v1alpha1.ReasonPreflightPassed && meta.IsStatusConditionFalse(plane.Status.Conditions, v1alpha1.Provisioned)
+	_, isProvisional := r.provisional.Load(client.ObjectKeyFromObject(plane))
+	return isProvisional || mayBeProvisional
 }
 
 func isBeingAdopted(plane *v1alpha1.VirtualizedControlPlane) bool {

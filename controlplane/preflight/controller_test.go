@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,11 +42,11 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	}
 	other := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
 
-	require.Equal(t, outcome{12, 5, 1, retryAfter}, run(prod))
+	require.Equal(t, outcome{13, 5, 1, retryAfter}, run(prod))
 	require.Equal(t, outcome{0, 5, 2, retryAfter}, run(client.ObjectKeyFromObject(other)), "the cluster snapshot is shared")
 	failed := planeOf(t, c)
 	now = now.Add(retryAfter)
-	require.Equal(t, outcome{12, 5, 2, retryAfter}, run(prod))
+	require.Equal(t, outcome{13, 5, 2, retryAfter}, run(prod))
 	require.Equal(t, failed, planeOf(t, c), "an unchanged condition is not rewritten")
 
 	require.NoError(t, c.Delete(t.Context(), other))
@@ -56,7 +57,7 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	changed := planeOf(t, c)
 	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
 	require.NoError(t, c.Update(t.Context(), changed))
-	require.Equal(t, outcome{12, 5, 4, 0}, run(prod))
+	require.Equal(t, outcome{13, 5, 4, 0}, run(prod))
 	require.Equal(t, "PassedWithWarnings", currentCondition(planeOf(t, c)).Reason)
 }
 
@@ -91,4 +92,18 @@ func TestCheckWaitsForAnAdoption(t *testing.T) {
 		require.NoError(t, err, "a snapshot from before the adoption must not be used")
 		require.Equal(t, reason == "Provisioned", currentCondition(planeOf(t, c)) != nil)
 	}
+}
+
+func TestWarningOfAMissingSecretEndsWhenItArrives(t *testing.T) {
+	c := clusterWith(t, objects{planeKey: "spec: {userData: {secretNames: [data]}}"})
+	r := &reconciler{cached: c, live: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: time.Now}
+	check := func(wantReason string, wantRequeue time.Duration) {
+		next, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: prod})
+		require.NoError(t, err)
+		require.Equal(t, wantReason, currentCondition(planeOf(t, c)).Reason)
+		require.Equal(t, wantRequeue, next.RequeueAfter)
+	}
+	check("PassedWithWarnings", retryAfter)
+	require.NoError(t, c.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "site", Name: "data"}, Data: map[string][]byte{"userdata": {1}}}))
+	check("Passed", 0)
 }

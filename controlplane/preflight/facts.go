@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -40,10 +41,13 @@ type Facts struct {
 	// otherPlanes maps a canonical IP address to the other control planes that declare it.
 	otherPlanes map[string][]string
 	records     []dnsRecord
+	// references has the results for the objects and addresses that the spec names.
+	references creation.Results
 }
 
 // Read collects the facts for a defaulted control plane, which need not exist. Lists are paged, so reader must not be a
-// cache. A denied permission is not an error; the affected checks become [NotChecked].
+// cache. A denied permission is not an error; the affected checks become [NotChecked]. Read
+// does not connect to an image's address unless reader is the client of one of this program's commands.
 func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
 	c, err := readCluster(ctx, reader)
 	if err != nil {
@@ -86,7 +90,7 @@ func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
 	return f
 }
 
-// readNamespace makes five list calls, resolves DNS names and gets the PriorityClass and each network.
+// readNamespace makes five list calls, resolves DNS names and gets each object that the spec names.
 func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve Resolver) error {
 	if f.invalid != nil {
 		return nil //nolint:nilerr // Check reports it
@@ -103,6 +107,9 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 		return l.err
 	}
 	if err := f.readPriorityClass(ctx, reader); err != nil {
+		return err
+	}
+	if err := f.readReferences(ctx, reader); err != nil {
 		return err
 	}
 	f.records = resolveRecords(ctx, resolve, f.plane.Spec.Cluster)

@@ -26,10 +26,11 @@ func (f *Facts) checkLimitRanges() (r Report) {
 			}
 		}
 	}
+	r = append(r, reportFrom(f.request().CheckLimitRanges(f.cluster.storage(), f.limitRanges))...)
 	return r.orPassed("Each LimitRange admits members, importers and disks.")
 }
 
-// subjects returns what a limit type applies to, by display name.
+// subjects returns the pods or containers that a limit type applies to, by display name.
 func (f *Facts) subjects(limitType corev1.LimitType) map[string]resources {
 	subjects := map[string]resources{}
 	switch limitType {
@@ -37,12 +38,6 @@ func (f *Facts) subjects(limitType corev1.LimitType) map[string]resources {
 		subjects["a member"], subjects["an importer"] = f.compute(), f.importer()
 	case corev1.LimitTypePod:
 		subjects["a member"], subjects["an importer"] = f.launcher(), f.importer()
-	case corev1.LimitTypePersistentVolumeClaim:
-		for _, d := range f.disks() {
-			if d.missing > 0 {
-				subjects["disk "+d.Name] = resources{requests: quota.Amounts{corev1.ResourceStorage: f.pvcSize(d)}}
-			}
-		}
 	}
 	return subjects
 }

@@ -25,6 +25,7 @@ const (
 	kindCDIConfigs    kind = "CDIConfigs"
 	kindClasses       kind = "StorageClasses"
 	kindProfiles      kind = "StorageProfiles"
+	kindDrivers       kind = "CSIDrivers"
 	kindPVs           kind = "PersistentVolumes"
 	kindPods          kind = "Pods"
 	kindVMs           kind = "VirtualMachines"

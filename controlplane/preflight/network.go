@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -54,10 +55,11 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 }
 
 func (f *Facts) checkNetworks() (r Report) {
+	r = f.checkBindings()
 	nics := f.member().Domain.Devices.Interfaces
 	if !slices.ContainsFunc(nics, func(i kubevirtv1.Interface) bool { return i.Masquerade == nil }) {
-		return Report{Warning.Because("Members use only the pod network with masquerade: all guests have the same address and share no L2 segment for VIPs.").
-			WithFix("put a network with a networkAttachmentDefinition first in spec.networks")}
+		return append(r, Warning.Because("Members use only the pod network with masquerade: all guests have the same address and share no L2 segment for VIPs.").
+			WithFix("put a network with a networkAttachmentDefinition first in spec.networks"))
 	}
 	for _, nic := range nics {
 		if a, ok := f.attachments[nic.Name]; ok {
@@ -70,6 +72,24 @@ func (f *Facts) checkNetworks() (r Report) {
 		}
 	}
 	return r.orPassed("Members are on the pod network without masquerade.")
+}
+
+// checkBindings returns nothing unless an interface names a binding plugin that KubeVirt does not have.
+func (f *Facts) checkBindings() (r Report) {
+	registered := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.NetworkConfiguration, kubevirtv1.NetworkConfiguration{}).Binding
+	for _, nic := range f.member().Domain.Devices.Interfaces {
+		if nic.Binding == nil {
+			continue
+		}
+		if unread := f.reportUnread(kindKubeVirts); unread != nil {
+			return unread
+		}
+		if _, isRegistered := registered[nic.Binding.Name]; !isRegistered {
+			r = append(r, Failed.Because("KubeVirt has no binding plugin %s, which network %s uses.", nic.Binding.Name, nic.Name).
+				WithFix("register the plugin in KubeVirt's configuration, or correct the binding in spec.networks"))
+		}
+	}
+	return r
 }
 
 // globalNamespaces are exempt from the namespace isolation of OpenShift's Multus.

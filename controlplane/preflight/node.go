@@ -102,6 +102,11 @@ func (f *Facts) mismatchReason(node *corev1.Node) string {
 	devConfig := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 	pod := &corev1.Pod{Spec: corev1.PodSpec{NodeSelector: labels.Merge(m.NodeSelector, devConfig.NodeSelectors), Affinity: m.Affinity}}
 	selected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // an invalid term matches nothing
+	for _, spread := range m.TopologySpreadConstraints {                 // the scheduler passes over a node without the key of a strict one
+		if spread.WhenUnsatisfiable == corev1.DoNotSchedule && !metav1.HasLabel(node.ObjectMeta, spread.TopologyKey) {
+			key = spread.TopologyKey
+		}
+	}
 	switch {
 	case node.Labels[kubevirtv1.NodeSchedulable] != "true":
 		return "cannot run VMs"

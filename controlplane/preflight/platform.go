@@ -7,9 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/version"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Platform is a cluster's KubeVirt, CDI and storage classes: the input of the checks that need no control plane.
@@ -56,7 +55,7 @@ func (p *Platform) CheckMediaStorage(class string, access corev1.PersistentVolum
 	if r := p.facts.reportUnread(kindClasses, kindProfiles); r != nil {
 		return r[0]
 	}
-	d := p.facts.resolveDisk(v1alpha1.DataDisk{Disk: v1alpha1.Disk{StorageClassName: class, AccessMode: access, VolumeMode: volume}})
+	d := p.facts.resolveDisk("", &cdiv1.StorageSpec{StorageClassName: &class, AccessModes: []corev1.PersistentVolumeAccessMode{access}, VolumeMode: &volume})
 	switch listsModes := len(p.facts.cluster.profiles[d.StorageClassName]) > 0; {
 	case d.class == nil && class == "":
 		return Failed.Because("There is no default storage class for virtual media.").WithFix("set datavolume.storage_class to one of: " + p.classNames())

@@ -6,6 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -29,25 +31,13 @@ func (f *Facts) checkQuota() (r Report) {
 	if len(f.quotas) == 0 {
 		return r.orPassed("The namespace has no ResourceQuota.")
 	}
-	r = f.reportUnread(sizingKinds...)
-	steady := f.steadyUsage()
-	peak := steady.Plus(1, f.installUsage())
-	for _, q := range f.quotas {
-		const fix = "raise the quota, or make the members smaller"
-		switch short, peakShort := quota.Lacks(&q, steady, nil), quota.Lacks(&q, peak, nil); {
-		case peakShort == nil:
-		case quota.IsScoped(&q):
-			r = append(r, Warning.Because("If its scopes include the members, ResourceQuota %s lacks %s.", q.Name, joinTruncated(peakShort)).WithFix(fix))
-		case short != nil:
-			r = append(r, Failed.Because("ResourceQuota %s lacks %s.", q.Name, joinTruncated(short)).WithFix(fix))
-		default:
-			r = append(r, Warning.Because("For the media, importers and scratch space of an installation, ResourceQuota %s lacks %s.", q.Name, joinTruncated(peakShort)).WithFix(fix))
-		}
-	}
+	r = f.reportUnread(append([]kind{kindDrivers}, sizingKinds...)...)
+	besides := creation.Besides{Steady: f.steadyUsage(), Passing: f.installUsage()}
+	r = append(r, reportFrom(f.request().CheckQuotas(f.cluster.storage(), f.quotas, besides))...)
 	return r.orPassed("Each ResourceQuota has room for the members and their installation.")
 }
 
-// steadyUsage returns the quota that the members need beyond their current usage.
+// steadyUsage returns the quota that the members need beyond their current usage, apart from the claims of their disks.
 func (f *Facts) steadyUsage() quota.Amounts {
 	vmi := quota.Amounts{countVMIs: 1}
 	usage := quota.Amounts{}.Plus(len(f.members), f.launcher().usage().Plus(1, vmi))
@@ -62,7 +52,7 @@ func (f *Facts) steadyUsage() quota.Amounts {
 		}
 	}
 	for _, d := range f.disks() {
-		usage = usage.Plus(d.missing, pvcUsage(d.class, f.pvcSize(d))).Plus(d.missing, quota.Amounts{countDataVolumes: 1})
+		usage = usage.Plus(d.missing, quota.Amounts{countDataVolumes: 1})
 	}
 	if state := f.efiState(); state.class != nil {
 		usage = usage.Plus(state.missing, pvcUsage(state.class, stateSize))
@@ -71,8 +61,11 @@ func (f *Facts) steadyUsage() quota.Amounts {
 }
 
 // installUsage assumes that all uninstalled members import media at once. An import uses a pod and three PVCs: the
-// target, CDI's prime PVC and scratch space.
+// target, CDI's prime PVC and scratch space. Members from an image need no media, but an importer for each new disk.
 func (f *Facts) installUsage() quota.Amounts {
+	if member.HasImage(f.plane) {
+		return quota.Amounts{}.Plus(len(f.request().NewDisks()), f.importer().usage())
+	}
 	waiting := len(f.members)
 	for _, m := range f.plane.Status.Members {
 		if m.Installed || m.InstallingSince != nil {

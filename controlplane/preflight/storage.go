@@ -2,9 +2,7 @@ package preflight
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -37,7 +35,7 @@ func (f *Facts) disks() (disks []disk) {
 			if i == 0 {
 				name = vmpolicy.RootDisk
 			}
-			d := f.resolveDisk(v1alpha1.DataDisk{Name: name, Disk: specOf(volume.Spec.Storage)})
+			d := f.resolveDisk(name, volume.Spec.Storage)
 			at := slices.IndexFunc(disks, func(other disk) bool { return other.DataDisk == d.DataDisk })
 			if at < 0 {
 				at, disks = len(disks), append(disks, d)
@@ -48,13 +46,6 @@ func (f *Facts) disks() (disks []disk) {
 		}
 	}
 	return disks
-}
-
-func specOf(s *cdiv1.StorageSpec) v1alpha1.Disk {
-	return v1alpha1.Disk{
-		Size: v1alpha1.Size(s.Resources.Requests.Storage().String()), StorageClassName: ptr.Deref(s.StorageClassName, ""),
-		AccessMode: s.AccessModes[0], VolumeMode: ptr.Deref(s.VolumeMode, ""),
-	}
 }
 
 // findPVC returns nil if the PVC does not exist.
@@ -87,24 +78,14 @@ func (f *Facts) efiState() disk {
 // volumes returns everything that can tie a member to a node.
 func (f *Facts) volumes() []disk { return append(f.disks(), f.efiState()) }
 
-// resolveDisk fills an unset volume mode from the first matching StorageProfile entry, as CDI does.
-func (f *Facts) resolveDisk(spec v1alpha1.DataDisk) disk {
-	d := disk{DataDisk: spec, class: vmpolicy.StorageClass(f.cluster.classes, spec.StorageClassName)}
-	if d.class != nil {
-		d.StorageClassName = d.class.Name
+// resolveDisk fills in the class and the volume mode.
+func (f *Facts) resolveDisk(name string, spec *cdiv1.StorageSpec) disk {
+	resolved := f.cluster.storage().Resolve(spec)
+	d := v1alpha1.Disk{
+		Size: v1alpha1.Size(spec.Resources.Requests.Storage().String()), StorageClassName: resolved.ClassName,
+		AccessMode: spec.AccessModes[0], VolumeMode: resolved.Mode,
 	}
-	for _, set := range f.cluster.profiles[d.StorageClassName] {
-		volume := ptr.Deref(set.VolumeMode, corev1.PersistentVolumeFilesystem)
-		if (d.AccessMode == "" || slices.Contains(set.AccessModes, d.AccessMode)) && cmp.Or(d.VolumeMode, volume) == volume {
-			d.VolumeMode, d.offered = volume, true
-			return d
-		}
-	}
-	// CDI lists no modes for a provisioner that it does not know, such as that of k3s. Nearly all storage has these.
-	if len(f.cluster.profiles[d.StorageClassName]) == 0 && d.AccessMode == corev1.ReadWriteOnce && d.VolumeMode != corev1.PersistentVolumeBlock {
-		d.VolumeMode, d.offered = corev1.PersistentVolumeFilesystem, true
-	}
-	return d
+	return disk{DataDisk: v1alpha1.DataDisk{Name: name, Disk: d}, class: resolved.Class, offered: resolved.IsOffered}
 }
 
 // EtcdClass returns the storage class of the data disk named etcd, or else of the root disk. It is "" if unknown.
@@ -116,17 +97,6 @@ func (f *Facts) EtcdClass() string {
 // RootClass returns the storage class of the root disk, which holds etcd's data unless the guest mounts another disk
 // there. It is "" if unknown.
 func (f *Facts) RootClass() string { return f.disks()[0].StorageClassName }
-
-// pvcSize returns bytes, including CDI's filesystem overhead.
-func (f *Facts) pvcSize(d disk) int64 {
-	size := d.Size.Quantity()
-	if d.VolumeMode == corev1.PersistentVolumeBlock {
-		return size.Value()
-	}
-	o := ptr.Deref(f.cluster.cdiConfig.Status.FilesystemOverhead, cdiv1.FilesystemOverhead{})
-	overhead, _ := strconv.ParseFloat(string(cmp.Or(o.StorageClass[d.StorageClassName], o.Global, "0.06")), 64)
-	return int64(math.Ceil(float64(size.Value()) * (1 + overhead)))
-}
 
 func (d disk) waitsForConsumer() bool {
 	return d.class != nil && ptr.Deref(d.class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer

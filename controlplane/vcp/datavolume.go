@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -78,16 +79,12 @@ func (s *scope) findVolume(name string) *cdiv1.DataVolume {
 	return nil
 }
 
-// specVolumes returns the DataVolumes that the spec describes for a declared member. It leaves out a disk to which a
-// template gives another volume.
+// specVolumes returns the DataVolumes that the spec describes for a declared member.
 func (s *scope) specVolumes(name string) []*cdiv1.DataVolume {
 	if s.desired[name] == nil {
 		return nil
 	}
-	volumes := s.desired[name].Spec.Template.Spec.Volumes
-	return slices.DeleteFunc(vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, name)), func(want *cdiv1.DataVolume) bool {
-		return !slices.ContainsFunc(volumes, func(v kubevirtv1.Volume) bool { return vmpolicy.ClaimName(v) == want.Name })
-	})
+	return creation.DataVolumes(s.Plane, s.desired[name])
 }
 
 // awaitDeletedVolumes keeps a new VM from starting on a claim that is being deleted.

@@ -31,7 +31,7 @@ func (s *scope) reconcileOutOfScope(ctx context.Context) error {
 // describeOutOfScope does not list the other namespaces, because tenants read it.
 func (s *scope) describeOutOfScope() string {
 	message := "The controller is limited to other namespaces, so it does not manage this control plane or update its status, " +
-		"and the members' BMC credentials do not work. Add " + s.Namespace + " to the controller's --namespaces"
+		"and the members' BMC credentials do not work. Add " + s.Namespace + " to the chart value managedNamespaces"
 	if s.Plane.DeletionTimestamp != nil && slices.Contains(s.Plane.Finalizers, markers.Finalizer) {
 		return message + " to finish the deletion, or remove the finalizer " + markers.Finalizer + ", which keeps the VMs"
 	}

@@ -108,12 +108,10 @@ func (s *scope) findUserDataProblem(ctx context.Context, name string) (string, e
 	var secret corev1.Secret
 	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &secret); {
 	case apierrors.IsNotFound(err):
-		return "its user data Secret " + name + " does not exist", nil
+		return userdata.Problem(name, nil), nil
 	case err != nil:
 		return "", fmt.Errorf("failed to read user data Secret %s: %w", name, err)
-	case !userdata.IsIn(&secret):
-		return "its user data Secret " + name + " has nothing under the key userdata", nil
 	default:
-		return "", nil
+		return userdata.Problem(name, &secret), nil
 	}
 }

@@ -2,6 +2,7 @@ package bmc
 
 import (
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -84,6 +85,15 @@ func IsUntrusted(err error) bool {
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	return untrusted
 }
+
+// IsForAnotherName reports whether the server's certificate does not cover the host name. Trusting a CA does not cure that.
+func IsForAnotherName(err error) bool {
+	_, isMismatch := errors.AsType[x509.HostnameError](err)
+	return isMismatch
+}
+
+// FixCertificateName is the remedy for such a certificate. The steps depend on who has issued it, which doctor finds out.
+const FixCertificateName = "the server needs a certificate that also covers this name; run kubevirt-redfish doctor, which prints the steps"
 
 // IsHandshakeRefused reports whether the server has sent a TLS alert. It usually wants a client certificate, or another.
 func IsHandshakeRefused(err error) bool {

@@ -1,4 +1,4 @@
-// Package quota adds up resources as a ResourceQuota does. It does no I/O.
+// Package quota adds up resources as a ResourceQuota does, and knows the claims that CDI creates for a disk. It does no I/O.
 package quota
 
 import (
@@ -14,6 +14,9 @@ import (
 )
 
 const mebibyte, gibibyte = 1 << 20, 1 << 30
+
+// overheadPercent is the room that CDI reserves by default when it creates a disk as a file.
+const overheadPercent = 6
 
 // Amounts holds resource quantities as millicores, bytes or counts.
 type Amounts map[corev1.ResourceName]int64
@@ -94,10 +97,9 @@ func Claim(class string, bytes int64) Amounts {
 	return usage
 }
 
-// Request returns the storage request for a disk of that size. It adds the room that CDI reserves by default when it
-// creates a disk as a file. mode may be nil.
+// Request returns the storage request for a disk of that size. It is for callers that do not know CDI's
+// configuration, and assumes the default overhead. mode may be nil.
 func Request(size *resource.Quantity, mode *corev1.PersistentVolumeMode) resource.Quantity {
-	const overheadPercent = 6
 	if mode != nil && *mode == corev1.PersistentVolumeBlock {
 		return *size
 	}

@@ -1,4 +1,4 @@
-// Package storageclass finds the storage class of a volume that names none. It does no I/O.
+// Package storageclass finds the storage class of a volume, also if it names none. It does no I/O.
 package storageclass
 
 import (
@@ -6,7 +6,19 @@ import (
 	"slices"
 
 	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/utils/ptr"
 )
+
+// Find returns the class of that name, or the default one for "". It returns nil if there is none.
+func Find(classes []storagev1.StorageClass, name string) *storagev1.StorageClass {
+	if name == "" {
+		name = ptr.Deref(Default(classes), "")
+	}
+	if i := slices.IndexFunc(classes, func(c storagev1.StorageClass) bool { return c.Name == name }); i >= 0 {
+		return &classes[i]
+	}
+	return nil
+}
 
 // Default returns the name of the class that CDI chooses, or nil. Of several defaults, as on k3s with a second
 // provisioner, that is the newest.

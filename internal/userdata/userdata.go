@@ -43,7 +43,14 @@ func SecretOf(vm *kubevirtv1.VirtualMachine) string {
 	return ""
 }
 
-// IsIn reports whether the Secret has user data under one of the keys that KubeVirt reads.
-func IsIn(secret *corev1.Secret) bool {
-	return len(secret.Data["userdata"]) > 0 || len(secret.Data["userData"]) > 0
+// Problem returns why a member cannot start with the Secret of that name, or "". secret is nil if it does not exist.
+func Problem(name string, secret *corev1.Secret) string {
+	switch {
+	case secret == nil:
+		return "its user data Secret " + name + " does not exist"
+	case len(secret.Data["userdata"]) == 0 && len(secret.Data["userData"]) == 0: // KubeVirt reads both keys
+		return "its user data Secret " + name + " has nothing under the key userdata"
+	default:
+		return ""
+	}
 }

@@ -33,7 +33,8 @@ func (e *env) allOfDoctor() preflight.Report {
 	require.NoError(e, json.Unmarshal([]byte(p.Out.String()), &output), p.Log.String())
 	problems := output.Results.With(preflight.Failed, preflight.Warning, preflight.NotChecked)
 	require.Equal(e, min(len(problems), 1)*3, status)
-	return problems
+	// The lab's pods run no program, so they have no version but their image's tag.
+	return slices.DeleteFunc(problems, func(r preflight.Result) bool { return r.Check == "version" })
 }
 
 // shell runs a script in the root of the checkout, with the lab's kubectl.

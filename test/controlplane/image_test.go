@@ -84,7 +84,7 @@ func TestImageAndUserDataReachOnlyNewDisksAndNewStarts(t *testing.T) {
 	e.patch(b, "stringData: {userdata: changed}")
 	e.remove(a)
 	e.waitDenied("cp-0", "its user data Secret a does not exist")
-	require.Contains(t, e.run(1, replace...), "user data Secret a is missing")
+	require.Contains(t, e.run(1, replace...), "user data Secret a does not exist")
 	e.createUserData("a")
 
 	t.Log("another source changes no disk")
@@ -138,7 +138,7 @@ func TestMistypedSizeCanBeTakenBack(t *testing.T) {
 	e.proxy.expectsQuotaDenials.Store(true)
 	p.patchSpec("rootDisk: {size: 200Gi}")
 	p.waitCondition(v1alpha1.Provisioned, "False", "RequestFailed")
-	require.Contains(t, e.run(1, "replace", "cp-0", "-n", e.namespace, "--left-etcd", "--yes"), "ResourceQuota storage would refuse the new disks")
+	require.Contains(t, e.run(1, "replace", "cp-0", "-n", e.namespace, "--left-etcd", "--yes"), "ResourceQuota storage lacks")
 
 	p.patchSpec("rootDisk: {size: 20Gi}")
 	require.Empty(t, p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned"))

@@ -19,7 +19,7 @@ func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 		script := strings.Join(slices.Concat(codeBlocks(page, "sh"), codeBlocks(page, "console")), "")
 		for _, command := range findAll(`(helm (?:install|upgrade .*--install).*)`, strings.ReplaceAll(script, "\\\n", "")) {
 			checked = append(checked, name)
-			startsTheFile := strings.Contains(page, "# values.yaml\nimage:") && name != "docs/guides/upgrade.md"
+			startsTheFile := strings.Contains(page, "# values.yaml\nimage:")
 			limitedByFile := strings.Contains(command, "-f values.yaml") && (!startsTheFile || hasLimitingValues(page))
 			restored := strings.Contains(command, "-f backup/values.yaml")
 			if !limitedByFile && !restored && !limitingFlag.MatchString(command) {

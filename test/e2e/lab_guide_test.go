@@ -64,7 +64,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 var labAdaptations = strings.NewReplacer(
 	"~/.ssh/", "",
 	// The lab's pods run no containers. test/real covers the measurement.
-	" --latency-image registry.example.com/kubevirt-redfish:dev", "",
+	" --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d", "",
 	// serveGuideImages serves the ISOs. test/real covers the upload.
 	"--iso https://", "--iso http://",
 	"--iso ./prod/", "--iso http://images.example.com/",

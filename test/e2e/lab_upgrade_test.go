@@ -4,11 +4,15 @@ import (
 	"maps"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"k8s.io/apimachinery/pkg/labels"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -70,6 +74,41 @@ func upgradeFromConfinedRelease(t *testing.T, commit string) {
 	require.Equal(t, http.StatusOK, session.status(t, r.vm.Product, "/redfish/v1/Systems/"+r.vm.id()))
 	r.requirePlaneManaged(t, "3s")
 	require.Equal(t, running, r.runningVMIs(t))
+}
+
+// The nodes keep the image that they have under a tag, so with the same tag the old program runs on.
+func TestLabDoctorNoticesAnUpgradeThatLeftTheOldProgram(t *testing.T) {
+	yieldShippedRole(t)
+	source, program := harness.Release(t, "a2c89964")
+	r := newRelease(t)
+	r.installRelease(t, source, program)
+
+	r.stopPods(t)
+	r.upgradeToThisChart(t)
+	r.runPodsOf(t, program)
+	require.Regexp(t, `^Warning +version: .*Deployment kubevirt-redfish runs \S+, Deployment kubevirt-redfish-controller runs \S+, and`, r.versionCheck(t))
+
+	r.stopPods(t)
+	r.upgradeToThisChart(t, "--set", "image.tag=next")
+	r.runPods(t)
+	require.Regexp(t, "^Passed ", r.versionCheck(t))
+}
+
+// versionCheck returns doctor's line about versions. All pods of a Deployment get the log of the one that runs.
+func (r *release) versionCheck(t *testing.T) string {
+	t.Helper()
+	for _, p := range []*localPod{r.server, r.controller} {
+		kubectl(t, "annotate", "pods", "-n", releaseNamespace, "--selector", labels.FormatLabels(p.Pod.Labels), "--overwrite",
+			"lab.kubevirt-redfish.io/log="+text.Prefix(p.Log.String(), 32<<10))
+	}
+	var line string
+	harness.Eventually(t, func() bool {
+		doctor := harness.Product(t).Start(t, nil, "doctor", "--kubeconfig", lab.cluster.Kubeconfig, "-n", releaseNamespace)
+		doctor.Exit(t)
+		line = regexp.MustCompile(`(?m)^\w+ +version: .*`).FindString(doctor.Out.String())
+		return !strings.Contains(line, "an image with the tag")
+	}, "the nodes serve the logs")
+	return line
 }
 
 // installRelease installs a release with a running VM and a control plane, and returns the generated login.

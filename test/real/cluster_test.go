@@ -58,6 +58,8 @@ type cluster struct {
 	// Each namespace is a chassis. Only caNamespace has the certificate of httpsISO in its CA bundle.
 	namespace, quotaNamespace, caNamespace string
 	httpISO, httpsISO                      string
+	// keyPair is that of httpsISO.
+	keyPair tls.Certificate
 }
 
 func newCluster(t testing.TB, disabled gates) *cluster {
@@ -135,6 +137,7 @@ func (c *cluster) serveISOs(t testing.TB) string {
 	})
 	pair, err := tls.X509KeyPair(certificate, key)
 	require.NoError(t, err)
+	c.keyPair = pair
 	files := http.FileServer(http.Dir(filepath.Join(labState, "image/isos")))
 	secure := newServerAt(t, bridgeIP+":0", files)
 	secure.TLS = &tls.Config{Certificates: []tls.Certificate{pair}}

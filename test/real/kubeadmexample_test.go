@@ -95,15 +95,20 @@ func (e example) write(t *testing.T, text string) {
 // patchPlane applies a merge patch to the control plane in the file, which is its first document.
 func (e example) patchPlane(t *testing.T, patch string) {
 	plane, secrets, _ := strings.Cut(e.read(t), documentSeparator)
-	planeJSON, err := yaml.YAMLToJSON([]byte(plane))
+	e.write(t, mergePatch(t, plane, patch)+documentSeparator+secrets)
+}
+
+// mergePatch takes and returns YAML.
+func mergePatch(t *testing.T, document, patch string) string {
+	documentJSON, err := yaml.YAMLToJSON([]byte(document))
 	require.NoError(t, err)
 	patchJSON, err := yaml.YAMLToJSON([]byte(patch))
-	require.NoError(t, err)
-	merged, err := jsonpatch.MergePatch(planeJSON, patchJSON)
+	require.NoError(t, err, patch)
+	merged, err := jsonpatch.MergePatch(documentJSON, patchJSON)
 	require.NoError(t, err)
 	patched, err := yaml.JSONToYAML(merged)
 	require.NoError(t, err)
-	e.write(t, string(patched)+documentSeparator+secrets)
+	return string(patched)
 }
 
 // credentialsIn returns the token and the key in user data.

@@ -1,6 +1,7 @@
 package tutorial
 
 import (
+	"regexp"
 	"testing"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -15,7 +16,7 @@ func TestLabTutorialGuidesForControlPlanes(t *testing.T) {
 		page   string
 		follow func(hosting)
 	}{
-		{"plan-control-plane", func(h hosting) { h.follow(Guide{}) }},
+		{"plan-control-plane", func(h hosting) { h.follow(Guide{Ignore: regexp.MustCompile(`(warnings|not checked|passed): \d+`)}) }},
 		{"create-control-plane", hosting.followCreate},
 		{"create-from-image", hosting.followImage},
 		{"change-control-plane", hosting.followChange},

@@ -25,8 +25,8 @@ import (
 
 // Factory gives commands what they need from outside the process.
 type Factory struct {
-	// Version is the program's version.
-	Version string
+	// Version is the program's version, and Revision the commit that it was built from.
+	Version, Revision string
 	// Env reads the environment.
 	Env config.LookupEnv
 	// Connect replaces the kubeconfig in tests. It is nil in production.

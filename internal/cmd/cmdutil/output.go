@@ -88,14 +88,11 @@ func writeJSON(w io.Writer, value any) error {
 	return encoder.Encode(value)
 }
 
-// WriteReport writes a report. It returns [Findings] if a check has failed or, with strict, has not passed.
-func (f Format) WriteReport(w io.Writer, report preflight.Report, strict bool) error {
+// ReportFindings returns [Findings] if a check has failed or, with strict, has not passed.
+func ReportFindings(report preflight.Report, strict bool) error {
 	findings := len(report.With(preflight.Failed))
 	if strict {
 		findings += len(report.With(preflight.Warning, preflight.NotChecked))
-	}
-	if err := f.Write(w, report, report.WriteText); err != nil {
-		return err
 	}
 	return Findings(findings)
 }

@@ -110,7 +110,7 @@ func (o *options) run(cmd *cobra.Command, factory cmdutil.Factory) error {
 	ctrllog.SetLogger(libraries)
 	o.Logger = logger
 	logger.Info("controlling", "cluster", cluster.String(), "namespace", o.Namespace, "address", o.GuardListen, "metrics", o.MetricsListen,
-		"version", factory.Version, "fips", fips140.Enabled())
+		"version", factory.Version, "revision", factory.Revision, "fips", fips140.Enabled()) // doctor reads these
 	if o.Namespaces != "" {
 		logger.Info("managing only the control planes of some namespaces", "namespaces", o.Namespaces.Names())
 	}

@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +15,7 @@ import (
 )
 
 type doctorFlags struct {
-	version    string
+	own        build
 	namespace  *string
 	output     cmdutil.Format
 	strict     bool
@@ -23,11 +24,11 @@ type doctorFlags struct {
 
 // NewCommand returns the command doctor.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
-	f := doctorFlags{version: factory.Version}
+	f := doctorFlags{own: build{version: factory.Version, revision: factory.Revision}}
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check an installation and print a fix for each problem",
-		Long: "Checks the workloads, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
+		Long: "Checks the workloads, versions, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
 			"installation. Read-only; needs the RBAC permissions in manifests/rbac/doctor.yaml.\n\n" +
 			"Exit codes: 0 no check failed, 1 error, 2 usage error, 3 findings.",
 		Example: cmdutil.Example("doctor", "doctor -n redfish --strict -o json", "doctor --report report.yaml"),
@@ -48,9 +49,11 @@ func (f *doctorFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if err != nil {
 		return err
 	}
+	in.own = f.own
+	in.readLog = newLogReader(c.Config)
 	checks, checkErr := in.runChecks(ctx)
 	if cmd.Flags().Changed("report") {
-		b := newBugReport(f.version, checks)
+		b := newBugReport(f.own.version, checks)
 		b.note("checks", checkErr)
 		b.collect(ctx, in, c.Config)
 		if err := b.write(f.reportFile); err != nil {
@@ -64,7 +67,7 @@ func (f *doctorFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if checkErr != nil {
 		return checkErr
 	}
-	err = f.output.WriteReport(cmd.OutOrStdout(), checks, f.strict)
+	err = cmp.Or(f.output.Write(cmd.OutOrStdout(), checks, checks.WriteText), cmdutil.ReportFindings(checks, f.strict))
 	if err == nil && checks[0].Status == preflight.NotChecked { // most checks depend on the first, of the server's Deployment
 		return errors.New("no permission to read the installation")
 	}

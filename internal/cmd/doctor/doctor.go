@@ -62,6 +62,7 @@ func (in *installation) checks() []check {
 	return []check{
 		{"server", in.checkServer, nil},
 		{"controller", in.checkController, in.controllerErr},
+		{"version", in.checkVersions, cmp.Or(in.serverErr, in.controllerErr)},
 		{"crds", in.checkCRDs, in.controllerErr},
 		{"configuration", in.checkConfiguration, in.serverErr},
 		{"chassis", in.checkChassis, in.configErr},

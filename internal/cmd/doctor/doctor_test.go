@@ -104,7 +104,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 		t.Run(name, func(t *testing.T) { require.Empty(t, problems(newCluster(changes).run(t))) })
 	}
 	require.Equal(t, []preflight.Check{
-		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"server", "controller", "version", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
 		"policies", "kubevirt", "cdi", "storage", "exposure", "bmc-url", "certificate", "guard", "unverified-https",
 	}, checksOf(newCluster().runAll(t)))
 }
@@ -339,7 +339,7 @@ func TestUnreachableGuardFails(t *testing.T) {
 // needs lists the checks that cannot pass without reading a kind.
 var needs = map[string][]preflight.Check{
 	"Deployment": {
-		"server", "controller", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"server", "controller", "version", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
 		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "ca-bundles", "unverified-https",
 	},
 	"Secret":                  {"configuration", "chassis", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
@@ -351,6 +351,7 @@ var needs = map[string][]preflight.Check{
 	"Route":                   {"exposure", "bmc-url", "certificate"},
 	"KubeVirt":                {"kubevirt"},
 	"CDI":                     {"cdi"},
+	"Pod":                     {"version"},
 	"StorageProfile":          {"storage"},
 	"Eviction":                {"guard"},
 	webhookKind:               {"guard"},

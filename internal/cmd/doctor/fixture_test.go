@@ -22,6 +22,7 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	appsv1 "k8s.io/api/apps/v1"
 	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -69,9 +70,11 @@ var now = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // sound completes manifests/base to a working installation behind a Route.
 var sound = objects{
-	serverKey:               available,
-	controllerKey:           "{" + available + ", " + controllerWith("--bmc-url=https://"+host) + "}",
-	configKey:               configWith("{}"),
+	serverKey:     available,
+	controllerKey: "{" + available + ", " + controllerWith("--bmc-url=https://"+host) + "}",
+	configKey:     configWith("{}"),
+	"Pod ~/running": `{metadata: {labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}},
+  spec: {containers: [{name: kubevirt-redfish, image: "bmc:v1"}]}, status: {phase: Running}}`,
 	tlsKey:                  keyPair("kubevirt-redfish", year, host, serviceHost),
 	routeKey:                "spec: {host: " + host + ", to: {name: kubevirt-redfish}, tls: {termination: passthrough}}",
 	webhookKey:              webhookWith(`{"op": "add", "path": "/clientConfig/caBundle", "value": "Y2E="}`),
@@ -320,5 +323,7 @@ func runChecks(ctx context.Context, c client.Client, namespace string) (report, 
 	if err != nil {
 		return nil, err
 	}
+	in.own = build{version: "v1"}
+	in.readLog = func(context.Context, *corev1.Pod, string) ([]byte, error) { return nil, nil }
 	return in.runChecks(ctx)
 }

@@ -36,6 +36,9 @@ type installation struct {
 	now       time.Time
 	manifests shipped
 	platform  *preflight.Platform
+	// own is the build of this command.
+	own     build
+	readLog logReader
 	// isSimulated is true if there is only the platform.
 	isSimulated bool
 

@@ -44,7 +44,7 @@ func (in *installation) checkUnmanagedPlanes() report {
 		return nil
 	}
 	return report{warning.Because("The controller does not manage the control planes in %s.", describeNamespaces(unmanaged)).
-		WithFix("delete them, or add their namespaces to the chart's controller.namespaces, or to --namespaces with manifests/rbac/controller-namespace.yaml applied in each")}
+		WithFix("delete them, or add their namespaces to the chart value managedNamespaces, or to --namespaces with manifests/rbac/controller-namespace.yaml applied in each")}
 }
 
 func (in *installation) checkReplicas(ctx context.Context, w *install.Workload) report {

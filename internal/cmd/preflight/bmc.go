@@ -112,8 +112,10 @@ func (p *Prober) checkPath(ctx context.Context, service bmc.Service, path, autho
 	case errors.As(err, new(*bmc.StatusError)):
 		return preflight.Failed.Because("%s: %s.", service.URL(path), strings.TrimSuffix(err.Error(), ".")).
 			WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
+	case bmc.IsForAnotherName(err):
+		return preflight.Failed.Because("%v.", err).WithFix(bmc.FixCertificateName)
 	case bmc.IsUntrusted(err):
-		return preflight.Failed.Because("%v.", err).WithFix("serve a certificate for that name (see server.tls.hosts), and pass its CA to the installer and --ca-file")
+		return preflight.Failed.Because("%v.", err).WithFix("pass the certificate's CA to the installer and --ca-file, or renew the certificate if it has expired")
 	case bmc.IsHandshakeRefused(err):
 		return preflight.Failed.Because("%v.", err).WithFix("if the server requires a client certificate, pass one to the installer, --client-cert and --client-key")
 	case bmc.IsInCluster(service.Hostname()):

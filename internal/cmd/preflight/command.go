@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
@@ -12,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/resource"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
@@ -21,8 +21,8 @@ import (
 // preflightFlags holds the preflight flags and the files they name.
 type preflightFlags struct {
 	Options
-	// Manifest is the control plane. Its namespace defaults to the kubeconfig's.
-	Manifest *unstructured.Unstructured
+	// Manifest has the control plane. Its namespace defaults to the kubeconfig's.
+	Manifest *Manifest
 	Output   cmdutil.Format
 	// Strict also counts warnings and skipped checks as findings.
 	Strict bool
@@ -47,7 +47,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane; - is standard input")
+	flags.StringVarP(&o.file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane, and any objects that it needs; - is standard input")
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
@@ -101,25 +101,30 @@ func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) e
 
 // run returns [cmdutil.Findings] if a check has failed.
 func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
-	o.Manifest.SetNamespace(cmp.Or(o.Manifest.GetNamespace(), c.Namespace))
-	plane, err := Admit(ctx, c.Client, o.Manifest)
+	o.Manifest.moveTo(cmp.Or(o.Manifest.Plane.GetNamespace(), c.Namespace))
+	plane, err := o.Manifest.admit(ctx, c.Client)
 	if err != nil {
 		return err
+	}
+	applied, warnings := withPending(c.Client, o.Manifest.Others, c.Namespace)
+	for _, warning := range warnings {
+		cmdutil.Warn(cmd, warning)
 	}
 	// If the certificate is needed but cannot be found, the check bmc says so.
 	if certificate, err := bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{Namespace: o.serverNamespace}).Certificate(ctx); err == nil {
 		o.BMC.TLS.RootCAs.AddCert(certificate)
 	}
-	prober := Prober{Options: o.Options, Client: c.Client, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
+	prober := Prober{Options: o.Options, Client: c.Client, Applied: applied, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
 	report, err := prober.Run(ctx, plane)
 	// An interrupted rehearsal still says what held it up, and whether it has cleaned up.
 	if err != nil && (!o.Rehearsal.Enabled || report == nil) {
 		return err
 	}
-	return cmp.Or(err, o.Output.WriteReport(cmd.OutOrStdout(), report, o.Strict))
+	writeErr := o.Output.Write(cmd.OutOrStdout(), report, func(w io.Writer) error { return writeText(w, report) })
+	return cmp.Or(err, writeErr, cmdutil.ReportFindings(report, o.Strict))
 }
 
-func readManifest(path string, cmd *cobra.Command) (*unstructured.Unstructured, error) {
+func readManifest(path string, cmd *cobra.Command) (*Manifest, error) {
 	if path == "" {
 		return nil, errors.New("--filename: is required")
 	}
@@ -136,10 +141,10 @@ func readManifest(path string, cmd *cobra.Command) (*unstructured.Unstructured, 
 	if err != nil {
 		return nil, fmt.Errorf("--filename: %w", err)
 	}
-	own, flag := manifest.GetNamespace(), cmd.Flag("namespace").Value.String()
+	own, flag := manifest.Plane.GetNamespace(), cmd.Flag("namespace").Value.String()
 	if own != "" && flag != "" && own != flag {
 		cmdutil.Warn(cmd, fmt.Sprintf("--namespace %s overrides the namespace %q in the file", flag, own))
 	}
-	manifest.SetNamespace(cmp.Or(flag, own))
+	manifest.moveTo(cmp.Or(flag, own))
 	return manifest, nil
 }

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -20,13 +22,20 @@ import (
 // manifestLimits leaves room for a bundle with other objects, such as CRDs.
 var manifestLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
 
-// Parse returns the only VirtualizedControlPlane in a YAML or JSON stream.
-func Parse(r io.Reader) (*unstructured.Unstructured, error) {
+// Manifest is the content of a file.
+type Manifest struct {
+	// Plane is its only VirtualizedControlPlane.
+	Plane  *unstructured.Unstructured
+	Others []*unstructured.Unstructured
+}
+
+// Parse reads a YAML or JSON stream.
+func Parse(r io.Reader) (*Manifest, error) {
 	objects, err := inputfile.Objects(r, manifestLimits)
 	if err != nil {
 		return nil, err
 	}
-	var planes []*unstructured.Unstructured
+	var planes, others []*unstructured.Unstructured
 	for _, object := range objects {
 		o := &unstructured.Unstructured{}
 		if err := json.Unmarshal(object, &o.Object); err != nil {
@@ -34,12 +43,42 @@ func Parse(r io.Reader) (*unstructured.Unstructured, error) {
 		}
 		if o.GetKind() == "VirtualizedControlPlane" {
 			planes = append(planes, o)
+		} else {
+			others = append(others, o)
 		}
 	}
 	if len(planes) != 1 {
 		return nil, fmt.Errorf("expected one VirtualizedControlPlane, found %d", len(planes))
 	}
-	return planes[0], nil
+	return &Manifest{Plane: planes[0], Others: others}, nil
+}
+
+// moveTo puts the control plane into a namespace, together with the objects that name the same one as it does.
+func (m *Manifest) moveTo(namespace string) {
+	for _, o := range m.Others {
+		if o.GetNamespace() == m.Plane.GetNamespace() {
+			o.SetNamespace(namespace)
+		}
+	}
+	m.Plane.SetNamespace(namespace)
+}
+
+// admit is [Admit] for a file that may also create the control plane's namespace.
+func (m *Manifest) admit(ctx context.Context, c client.Client) (*v1alpha1.VirtualizedControlPlane, error) {
+	namespace := m.Plane.GetNamespace()
+	plane, err := Admit(ctx, c, m.Plane)
+	createsNamespace := slices.ContainsFunc(m.Others, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Namespace" && o.GetName() == namespace })
+	if !apierrors.IsNotFound(err) || !createsNamespace {
+		return plane, err
+	}
+	// A dry run needs a namespace that exists. Every cluster has this one, and no control planes in it.
+	elsewhere := m.Plane.DeepCopy()
+	elsewhere.SetNamespace(metav1.NamespacePublic)
+	if plane, err = Admit(ctx, c, elsewhere); err != nil {
+		return nil, err
+	}
+	plane.Namespace = namespace
+	return plane, nil
 }
 
 // Admit defaults and strictly validates manifest in a server-side dry run. If the control plane exists, the dry run is

@@ -28,7 +28,7 @@ func TestUnquotedNameErrorSuggestsQuotes(t *testing.T) {
 	for _, name := range []string{"0123", "yes"} {
 		manifest, err := Parse(strings.NewReader("kind: VirtualizedControlPlane\nmetadata:\n  name: " + name))
 		require.NoError(t, err)
-		_, err = Admit(t.Context(), nil, manifest)
+		_, err = Admit(t.Context(), nil, manifest.Plane)
 		require.ErrorContains(t, err, "metadata.name is missing or not a string; quote")
 	}
 }

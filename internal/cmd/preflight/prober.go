@@ -2,7 +2,6 @@ package preflight
 
 import (
 	"context"
-	"fmt"
 	"net"
 	"time"
 
@@ -11,6 +10,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 )
 
 const requestTimeout = 30 * time.Second
@@ -30,14 +31,15 @@ type Options struct {
 // Prober checks a control plane from the local machine.
 type Prober struct {
 	Options
-	Client  client.Client
-	Resolve preflight.Resolver
-	Dial    func(ctx context.Context, network, address string) (net.Conn, error)
+	// Applied is Client, but also finds the other objects in the control plane's file.
+	Client, Applied client.Client
+	Resolve         preflight.Resolver
+	Dial            func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
 // Run runs all checks on a control plane returned by [Admit].
 func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
-	facts, err := preflight.Read(ctx, p.Client, p.Resolve, plane)
+	facts, err := preflight.Read(ctx, &creation.User{Client: p.Applied, FindController: install.ControllerIdentity}, p.Resolve, plane)
 	if err != nil {
 		return nil, err
 	}
@@ -54,10 +56,7 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 	}
 	report = append(facts.Check(), report...)
 	if p.Rehearsal.Enabled {
-		for _, failed := range report.With(preflight.Failed) { // so that nobody waits for a step that cannot pass
-			p.Rehearsal.Progress(fmt.Sprintf("going on although the check %s has failed: %s", failed.Check, failed.Reason))
-		}
-		report = append(report, p.rehearse(ctx, plane)...)
+		report = append(report, p.rehearse(ctx, plane, report.With(preflight.Failed))...)
 	}
 	return report, ctx.Err()
 }

@@ -51,6 +51,7 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 		"other Secret":   {system, "right one", "", roots, "Failed .*label"},
 		"redirect":       {server.URL + systems + "moved", "right one", "true", roots, "Failed .*302"},
 		"untrusted":      {"", "", "", nil, "Failed .*--ca-file"},
+		"other name":     {strings.Replace(system, "127.0.0.1", "localhost", 1), "right one", "true", roots, "Failed .*run kubevirt-redfish doctor"},
 		"no members":     {"", "", "", roots, "NotChecked"},
 		"no TLS":         {"http://127.0.0.1:1" + systems + "a", "right one", "true", roots, "Warning"},
 		"unreachable":    {"https://127.0.0.1:1" + systems + "a", "right one", "true", roots, "Failed .*unreachable"},

@@ -3,12 +3,14 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -24,6 +26,7 @@ type RehearsalOptions struct {
 
 const (
 	pollInterval                 = time.Second
+	createCheck  preflight.Check = "rehearsal-create"
 	cleanupCheck preflight.Check = "rehearsal-cleanup"
 )
 
@@ -54,7 +57,7 @@ type step struct {
 func (r *rehearsal) steps() []step {
 	const runDoctor = "remove that cause, and check the installation with kubevirt-redfish doctor"
 	return []step{
-		{check: "rehearsal-create", activity: "create the VM", run: r.create, fix: runDoctor, isRequired: true},
+		{check: createCheck, activity: "create the VM", run: r.create, fix: runDoctor, isRequired: true},
 		{check: "rehearsal-login", activity: "log in to its BMC", run: r.logIn, fix: fixBMCURL, isRequired: true},
 		{check: "rehearsal-insert", activity: "insert the ISO", run: r.insert, fix: runDoctor, isRequired: true},
 		{
@@ -67,8 +70,15 @@ func (r *rehearsal) steps() []step {
 	}
 }
 
-// rehearse removes what it has created, even if ctx is canceled.
-func (p *Prober) rehearse(ctx context.Context, like *v1alpha1.VirtualizedControlPlane) (report preflight.Report) {
+// rehearse removes what it has created, even if ctx is canceled. failures are those of the other checks.
+func (p *Prober) rehearse(ctx context.Context, like *v1alpha1.VirtualizedControlPlane, failures preflight.Report) (report preflight.Report) {
+	if slices.ContainsFunc(failures, func(r preflight.Result) bool { return r.Check == preflight.Check(creation.CheckNamespace) }) {
+		report.Add(createCheck, preflight.NotChecked.Because("It needs %s to pass.", creation.CheckNamespace))
+		return report
+	}
+	for _, failed := range failures { // so that nobody waits for a step that cannot pass
+		p.Rehearsal.Progress(fmt.Sprintf("going on although the check %s has failed: %s", failed.Check, failed.Reason))
+	}
 	r := &rehearsal{Prober: p, plane: rehearsalPlane(like)}
 	var obstacle preflight.Check
 	for _, s := range r.steps() {

@@ -117,7 +117,7 @@ func TestRehearsalCleansUpAfterALostResponse(t *testing.T) {
 		},
 	}).Build()
 	p := Prober{Client: c, Options: Options{Rehearsal: RehearsalOptions{Timeout: time.Minute, Progress: func(string) {}}}}
-	report := p.rehearse(t.Context(), &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1"}})
+	report := p.rehearse(t.Context(), &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1"}}, nil)
 	require.Equal(t, preflight.Failed, report[0].Status)
 	require.Len(t, report.With(preflight.NotChecked), len(report)-2, "only the cleanup has run")
 	var planes v1alpha1.VirtualizedControlPlaneList

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -72,21 +71,7 @@ func (r *replacement) checkRecreation(ctx context.Context, s *state, want *kubev
 	if err := r.checkBootDisk(s, want); err != nil {
 		return err
 	}
-	if err := s.checkTemplateDisks(want); err != nil {
-		return err
-	}
-	disks, old := s.newVolumes(want), s.oldVolumes(r.record)
-	// The controller has already created those that took the place of the volumes which an earlier run has deleted.
-	disks = slices.DeleteFunc(disks, func(disk *cdiv1.DataVolume) bool { return s.keepsClaim(disk.Name, r.record) })
-	if err := r.checkStorage(ctx, disks, old); err != nil {
-		return err
-	}
-	for _, disk := range disks {
-		if err := r.checkImage(ctx, disk, old); err != nil {
-			return err
-		}
-	}
-	if err := r.checkUserData(ctx, s); err != nil {
+	if err := r.checkCreation(ctx, s, want); err != nil {
 		return err
 	}
 	return checkPrivileges(ctx, r.client, want)

@@ -5,9 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,9 +20,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 func storage(size string) corev1.ResourceList {
@@ -57,17 +62,17 @@ func TestNothingIsDeletedThatCannotBeCreatedAgain(t *testing.T) {
 		edit  func(*quorum.Objects)
 		extra client.Object
 	}{
-		"ResourceQuota storage would refuse":     {extra: storageQuota("400Gi", "300Gi")},
-		"LimitRange limits would refuse":         {extra: limits},
-		`"golden" not found`:                     {edit: fromClaim("golden")},
+		"ResourceQuota storage lacks":            {extra: storageQuota("400Gi", "300Gi")},
+		"LimitRange limits rejects":              {extra: limits},
+		"site/golden does not exist":             {edit: fromClaim("golden")},
 		"one of the disks that would be deleted": {edit: fromClaim("prod-0-root")},
-		"failed to get DataSource site/golden": {edit: func(o *quorum.Objects) {
+		"DataSource site/golden does not exist": {edit: func(o *quorum.Objects) {
 			o.Plane.Spec.RootDisk.SourceRef = &v1alpha1.DiskSourceRef{SourceObject: v1alpha1.SourceObject{Name: "golden"}}
 		}},
-		"user data Secret data is missing": {edit: func(o *quorum.Objects) { o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}} }},
-		"would keep its boot disk own":     {edit: bootsFrom("own")},
-		"needs the volume mistyped":        {edit: bootsFrom("mistyped")},
-		"needs more than the 120Gi of":     {edit: fromClaim("golden"), extra: large},
+		"user data Secret data does not exist": {edit: func(o *quorum.Objects) { o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}} }},
+		"would keep its boot disk own":         {edit: bootsFrom("own")},
+		"mistyped, which a template names":     {edit: bootsFrom("mistyped")},
+		"needs more than the 120Gi of":         {edit: fromClaim("golden"), extra: large},
 	} {
 		t.Run(want, func(t *testing.T) {
 			inCluster(t, c.edit, func(t *testing.T, cluster *cluster) {
@@ -93,7 +98,31 @@ func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
 		c.create(storageQuota("400Gi", "300Gi"))
 		c.setRootSize("100Gi")
 		require.NoError(t, c.run(c.options()))
-		require.Contains(t, c.out.String(), "If CDI needs temporary claims")
+		require.NotContains(t, c.out.String(), "ResourceQuota")
+	})
+}
+
+func TestQuotaMustHaveRoomForTheSecondClaimOnCSIStorage(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		var class storagev1.StorageClass
+		require.NoError(t, c.Get(t.Context(), client.ObjectKey{Name: "standard"}, &class))
+		class.Provisioner = "csi.test"
+		require.NoError(t, c.Update(t.Context(), &class))
+		c.create(&storagev1.CSIDriver{ObjectMeta: metav1.ObjectMeta{Name: class.Provisioner}})
+		c.create(storageQuota("400Gi", "300Gi"))
+		c.setRootSize("100Gi")
+		require.ErrorContains(t, c.run(c.options()), "not for the temporary claims")
+		require.Empty(t, c.writes)
+	})
+}
+
+func TestNothingIsDeletedOutsideTheControllersNamespaces(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: markers.Product, Name: markers.TargetHealthLease}}
+		hosting.Freshness{Renewed: time.Now(), Duration: time.Hour, Namespaces: "other"}.StoreIn(lease)
+		c.create(lease)
+		require.ErrorContains(t, c.run(c.options()), "add site to the chart value managedNamespaces")
+		require.Empty(t, c.writes)
 	})
 }
 
@@ -145,8 +174,8 @@ func TestSourceThatCannotBeCheckedIsNotReportedAsPassed(t *testing.T) {
 
 func TestUnreadableUserDataIsJudgedByTheControllersStatus(t *testing.T) {
 	for problem, want := range map[string]string{
-		"": "Secret data was not checked",
-		"its user data Secret data does not exist": "user data Secret data is missing",
+		"": "Secret site/data was not checked",
+		"its user data Secret data does not exist": "user data Secret data does not exist",
 	} {
 		withUserData := func(o *quorum.Objects) {
 			o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}}

@@ -94,14 +94,6 @@ func (s *state) oldVolumes(r member.Replacement) []client.Object {
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool { return !slices.Contains(r.Volumes, v.GetUID()) })
 }
 
-// keepsClaim reports whether a claim of that name exists, and is not one of the recorded volumes.
-func (s *state) keepsClaim(name string, r member.Replacement) bool {
-	return slices.ContainsFunc(s.volumes, func(v client.Object) bool {
-		_, isClaim := v.(*corev1.PersistentVolumeClaim)
-		return isClaim && v.GetName() == name && !slices.Contains(r.Volumes, v.GetUID())
-	})
-}
-
 // oldVM returns the recorded VM, or nil if it is gone.
 func (s *state) oldVM(r member.Replacement) *kubevirtv1.VirtualMachine {
 	if s.member.VM == nil || s.member.VM.UID != r.VM {

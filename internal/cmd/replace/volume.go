@@ -10,6 +10,7 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -53,7 +54,7 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 		recreated = append(recreated, v.Name)
 	}
 	// Nothing would recreate a claim that comes from spec.template.
-	own := slices.DeleteFunc(vmpolicy.DiskClaims(s.member.VM), func(claim string) bool { return usesClaim(want, claim) && !slices.Contains(recreated, claim) })
+	own := slices.DeleteFunc(vmpolicy.DiskClaims(s.member.VM), func(claim string) bool { return creation.UsesClaim(want, claim) && !slices.Contains(recreated, claim) })
 	for _, v := range s.volumes { // the new VM would go back to a disk that a restore has swapped out
 		if v.GetLabels()[markers.Member] == name && slices.Contains(recreated, v.GetName()) {
 			own = append(own, v.GetName())
@@ -65,7 +66,7 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 		}
 	}
 	for _, v := range s.volumes { // the claims that it has used before a restore or a storage migration
-		if claim, ok := v.(*corev1.PersistentVolumeClaim); ok && member.AssignmentOf(claim).Member == name && !usesClaim(want, claim.Name) {
+		if claim, ok := v.(*corev1.PersistentVolumeClaim); ok && member.AssignmentOf(claim).Member == name && !creation.UsesClaim(want, claim.Name) {
 			own = append(own, claim.Name)
 		}
 	}
@@ -73,10 +74,6 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 	return slices.DeleteFunc(slices.Clone(s.volumes), func(v client.Object) bool {
 		return !slices.Contains(own, v.GetName()) && v.GetLabels()[record.PersistentStateLabel] != name
 	})
-}
-
-func usesClaim(vm *kubevirtv1.VirtualMachine, name string) bool {
-	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return vmpolicy.ClaimName(v) == name })
 }
 
 // checkUnshared fails if a VM other than member uses one of the volumes.
@@ -87,7 +84,7 @@ func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey
 	}
 	for i := range vms.Items {
 		for _, v := range volumes {
-			if vm := &vms.Items[i]; vm.Name != member.Name && usesClaim(vm, v.GetName()) {
+			if vm := &vms.Items[i]; vm.Name != member.Name && creation.UsesClaim(vm, v.GetName()) {
 				return fmt.Errorf("VM %s also uses %s; detach it from one of the VMs first", vm.Name, describe(v))
 			}
 		}
@@ -104,8 +101,8 @@ func (r *replacement) checkBootDisk(s *state, want *kubevirtv1.VirtualMachine) e
 		return nil
 	}
 	bootClaim := claims[0]
-	isCreated := slices.ContainsFunc(s.newVolumes(want), func(v *cdiv1.DataVolume) bool { return v.Name == bootClaim })
-	if !isCreated && usesClaim(old, bootClaim) {
+	isCreated := slices.ContainsFunc(creation.DataVolumes(s.Plane, want), func(v *cdiv1.DataVolume) bool { return v.Name == bootClaim })
+	if !isCreated && creation.UsesClaim(old, bootClaim) {
 		return fmt.Errorf("it would keep its boot disk %s, which a template names and the controller cannot create again; "+
 			"take that volume out of the template and set rootDisk.source, or name a new one there", bootClaim)
 	}
@@ -114,23 +111,4 @@ func (r *replacement) checkBootDisk(s *state, want *kubevirtv1.VirtualMachine) e
 		r.notes = append(r.notes, "The new VM boots from "+bootClaim+" first, which does not get the image of rootDisk.")
 	}
 	return nil
-}
-
-// checkTemplateDisks fails if the new VM needs a volume that neither exists nor will be created.
-func (s *state) checkTemplateDisks(want *kubevirtv1.VirtualMachine) error {
-	created := s.newVolumes(want)
-	for _, name := range vmpolicy.DiskClaims(want) {
-		isCreated := slices.ContainsFunc(created, func(v *cdiv1.DataVolume) bool { return v.Name == name })
-		exists := slices.ContainsFunc(s.volumes, func(v client.Object) bool { return v.GetName() == name && v.GetDeletionTimestamp() == nil })
-		if !isCreated && !exists {
-			return fmt.Errorf("the new VM needs the volume %s, which a template names; create it, or correct the template", name)
-		}
-	}
-	return nil
-}
-
-// newVolumes returns the DataVolumes that the controller will create for the new VM.
-func (s *state) newVolumes(want *kubevirtv1.VirtualMachine) []*cdiv1.DataVolume {
-	all := vmpolicy.DataVolumes(s.Plane, vmpolicy.IndexOf(s.Plane, want.Name))
-	return slices.DeleteFunc(all, func(v *cdiv1.DataVolume) bool { return !usesClaim(want, v.Name) })
 }

@@ -133,7 +133,8 @@ func (s *server) run(ctx context.Context, h *hostingCluster) (restarting bool, e
 		s.bannerPrinted = true
 		s.printBanner(background, eps.redfish, h)
 	}
-	s.logger.Info("serving", "config", s.configPath(), "address", eps.redfish.address(), "metrics", eps.metrics.address(), "version", s.Version, "fips", fips140.Enabled())
+	s.logger.Info("serving", "config", s.configPath(), "address", eps.redfish.address(), "metrics", eps.metrics.address(),
+		"version", s.Version, "revision", s.Revision, "fips", fips140.Enabled()) // doctor reads these
 	return eps.serve(ctx, s.restart, s.logger)
 }
 

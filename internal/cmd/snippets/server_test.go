@@ -1,8 +1,10 @@
 package snippets
 
 import (
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/pem"
 	"fmt"
 	"net"
 	"net/http"
@@ -86,7 +88,6 @@ func TestServersOwnCertificateBecomesTheCA(t *testing.T) {
 
 func TestCertificateThatTheInstallerCouldNotKeepIsNotUsed(t *testing.T) {
 	for want, change := range map[string]func(*served){
-		"is not valid for other.example.com": func(d *served) { d.BMC = "https://other.example.com" },
 		"is from the issuer": func(d *served) {
 			d.installation.TLS.Data[corev1.TLSCertKey] = issuedCertificate(t)
 		},
@@ -112,10 +113,22 @@ func TestCertificateThatTheInstallerCouldNotKeepIsNotUsed(t *testing.T) {
 	}
 }
 
+func TestCertificateForAnotherNameIsNotBlamedOnTheCA(t *testing.T) {
+	d := newServed(t)
+	d.BMC = "https://other.example.com"
+	s := d.newSnippet(t, Options{Kind: "ipi"})
+	s.findCA(t.Context(), bmcaccess.NewFinder(d.installation.AddTo(d.Builder()).Build(), kubeconfig.Cluster{}, bmcaccess.Options{}))
+	require.Empty(t, s.CAs)
+	require.Regexp(t, "not valid for other.example.com.* run kubevirt-redfish doctor", s.certificateWarning())
+	require.NotContains(t, s.certificateWarning(), "--ca-file")
+}
+
 func issuedCertificate(t *testing.T) []byte {
 	t.Helper()
-	leaf := pki.NewAuthority(t).Client(t).Certificate[0]
-	return []byte((&snippet{Options: Options{CAs: []*x509.Certificate{{Raw: leaf}}}}).caBundle())
+	authority := pki.NewAuthority(t)
+	request, err := x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{DNSNames: []string{"bmc.example.com"}}, authority.Client(t).PrivateKey)
+	require.NoError(t, err)
+	return authority.Sign(t, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE REQUEST", Bytes: request}), nil)
 }
 
 func TestWorkerWithoutAWorkingBMCIsNamed(t *testing.T) {

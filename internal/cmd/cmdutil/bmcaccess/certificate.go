@@ -43,11 +43,11 @@ func (f *Finder) SelfSignedCertificate(ctx context.Context, service bmc.Service)
 			return nil, fmt.Errorf("%s ends TLS with a certificate of its own", e)
 		}
 	}
+	if err := c.VerifyHostname(service.Hostname()); err != nil {
+		return nil, fmt.Errorf("the server's certificate is not valid for %s: %w", service.Hostname(), err)
+	}
 	if c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) != nil {
 		return nil, fmt.Errorf("the server's certificate is from the issuer %s", c.Issuer)
-	}
-	if c.VerifyHostname(service.Hostname()) != nil {
-		return nil, fmt.Errorf("the server's certificate is not valid for %s", service.Hostname())
 	}
 	return c, nil
 }

@@ -3,6 +3,7 @@ package install
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -66,6 +67,20 @@ func (w *Workload) Flags(name string) (values []string) {
 		}
 	}
 	return values
+}
+
+// ControllerIdentity returns the installed controller as the API server authenticates it.
+func ControllerIdentity(ctx context.Context, c client.Reader) (user string, groups []string, err error) {
+	location, err := Locate(ctx, c)
+	var controller *Workload
+	if err == nil && location.Namespace != "" {
+		controller, err = ReadWorkload(ctx, c, location.Namespace, ControllerName)
+	}
+	if controller == nil {
+		return "", nil, cmp.Or(err, errors.New("the controller's Deployment was not found"))
+	}
+	user, groups = Identity(controller.Namespace, controller.ServiceAccount())
+	return user, groups, nil
 }
 
 // Identity returns a ServiceAccount as the API server authenticates it.

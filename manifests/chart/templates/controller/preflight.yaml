@@ -10,7 +10,7 @@ rules:
     resources: [nodes, pods, services, persistentvolumes, persistentvolumeclaims, resourcequotas, limitranges]
     verbs: [list]
   - apiGroups: [storage.k8s.io]
-    resources: [storageclasses]
+    resources: [storageclasses, csidrivers]
     verbs: [list]
   - apiGroups: [kubevirt.io]
     resources: [kubevirts, virtualmachines, virtualmachineinstances]
@@ -29,6 +29,10 @@ rules:
     verbs: [get]
   - apiGroups: [kubevirt-redfish.io]
     resources: [virtualizedcontrolplanes]
+    verbs: [list]
+  # The command learns from the controller's Lease which namespaces it manages.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
     verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

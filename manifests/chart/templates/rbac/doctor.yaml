@@ -41,6 +41,8 @@ rules:
       {{- list $config $tls (include "kubevirt-redfish.adminSecret" .) | compact | uniq | toYaml | nindent 6 }}
     verbs: [get]
   - {apiGroups: [""], resources: [pods, services], verbs: [list]}
+  # The pods log their version when they start.
+  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [list]}
   - {apiGroups: [route.openshift.io], resources: [routes], verbs: [list]}
   - {apiGroups: [rbac.authorization.k8s.io], resources: [roles], verbs: [get]}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"time"
@@ -28,7 +29,20 @@ func (f *Fleet) listenAsKubelet(ctx context.Context, address string) (port int, 
 	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /containerLogs/{namespace}/{pod}/"+console.LogContainer, f.serveConsoleLog)
+	mux.HandleFunc("GET /containerLogs/{namespace}/{pod}/{container}", f.serveAnnotatedLog)
 	return raw.Addr().(*net.TCPAddr).Port, serveTLS(raw, tlsConfig, mux), nil
+}
+
+// logAnnotation has the log of a pod whose container a test runs as a local process.
+const logAnnotation = "lab.kubevirt-redfish.io/log"
+
+func (f *Fleet) serveAnnotatedLog(w http.ResponseWriter, r *http.Request) {
+	o, found, _ := f.pods.GetByKey(r.PathValue("namespace") + "/" + r.PathValue("pod"))
+	if !found || o.(*corev1.Pod).Annotations[logAnnotation] == "" {
+		http.NotFound(w, r)
+		return
+	}
+	_, _ = io.WriteString(w, o.(*corev1.Pod).Annotations[logAnnotation])
 }
 
 func (f *Fleet) serveConsoleLog(w http.ResponseWriter, r *http.Request) {

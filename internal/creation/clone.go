@@ -1,0 +1,105 @@
+package creation
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	authorizationv1 "k8s.io/api/authorization/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/utils/ptr"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/datasource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+)
+
+// checkClone checks a source that is a PVC or a snapshot, or a DataSource that stands for one.
+func (c *checker) checkClone(ctx context.Context, disk *cdiv1.DataVolume) (Result, error) {
+	source := disk.Spec.Source
+	if ref := disk.Spec.SourceRef; ref != nil {
+		var err error
+		source, err = datasource.Resolve(ctx, c.reader, ref)
+		if errors.Is(err, datasource.ErrUnusable) {
+			return Missing.because("%v", err).withFix(fixSource), nil
+		}
+		if err != nil {
+			return reference{kind: "DataSource", key: client.ObjectKey{Namespace: ptr.Deref(ref.Namespace, ""), Name: ref.Name}, field: sourceField}.classify(err)
+		}
+	}
+	if source.PVC != nil {
+		return c.checkSourceClaim(ctx, client.ObjectKey{Namespace: source.PVC.Namespace, Name: source.PVC.Name}, disk)
+	}
+	return c.checkSourceSnapshot(ctx, client.ObjectKey{Namespace: source.Snapshot.Namespace, Name: source.Snapshot.Name})
+}
+
+func (c *checker) checkSourceClaim(ctx context.Context, key client.ObjectKey, disk *cdiv1.DataVolume) (Result, error) {
+	var claim corev1.PersistentVolumeClaim
+	source := reference{kind: "PersistentVolumeClaim", key: key, into: &claim, field: sourceField}
+	if key.Namespace == c.Plane.Namespace && slices.Contains(c.Deleted, key.Name) {
+		return Fatal.because("the image %s is one of the disks that would be deleted", source).withFix(fixSource), nil
+	}
+	result, err := c.get(ctx, source)
+	if err != nil || result.Severity != Fine {
+		return result, err
+	}
+	// A request includes an overhead that depends on CDI's configuration, so only twice the size is certain not to fit.
+	requested := claim.Spec.Resources.Requests.Storage()
+	switch {
+	case claim.DeletionTimestamp != nil:
+		return Missing.because("the image %s is being deleted", source).withFix(fixSource), nil
+	case requested.Value() >= 2*sizeOf(disk).Value():
+		return tooLarge(disk), nil
+	}
+	result = c.checkCloneAccess(ctx, source)
+	if result.Severity == Fine && requested.Cmp(quota.Request(sizeOf(disk), claim.Spec.VolumeMode)) > 0 {
+		return Doubtful.because("the image %s may need more than the %s of the new disk", source, sizeOf(disk)).withFix("raise rootDisk.size"), nil
+	}
+	return result, nil
+}
+
+func (c *checker) checkSourceSnapshot(ctx context.Context, key client.ObjectKey) (Result, error) {
+	var snapshot unstructured.Unstructured
+	snapshot.SetGroupVersionKind(schema.GroupVersionKind{Group: "snapshot.storage.k8s.io", Version: "v1", Kind: "VolumeSnapshot"})
+	source := reference{kind: "VolumeSnapshot", key: key, into: &snapshot, field: sourceField}
+	if result, err := c.get(ctx, source); err != nil || result.Severity != Fine {
+		return result, err
+	}
+	if isReady, _, _ := unstructured.NestedBool(snapshot.Object, "status", "readyToUse"); !isReady || snapshot.GetDeletionTimestamp() != nil {
+		return Missing.because("the image %s is not ready to use", source).withFix("wait until it is, or " + fixSource), nil
+	}
+	return c.checkCloneAccess(ctx, source), nil
+}
+
+// checkCloneAccess makes the review that CDI makes when the controller clones from another namespace.
+func (c *checker) checkCloneAccess(ctx context.Context, source reference) Result {
+	const what = "the controller's permission to clone the image"
+	allowed := Fine.because("the image %s can be cloned", source)
+	switch {
+	case source.key.Namespace == c.Plane.Namespace:
+		return allowed
+	case c.user == nil:
+		return onlyInCommand("its own permission to clone the image")
+	}
+	user, groups, err := c.user.FindController(ctx, c.reader)
+	needed := permission.Permission{Verb: "create", Group: "cdi.kubevirt.io", Resource: "datavolumes/source", Name: source.key.Name}
+	review := &authorizationv1.SubjectAccessReview{
+		Spec: authorizationv1.SubjectAccessReviewSpec{User: user, Groups: groups, ResourceAttributes: needed.In(source.key.Namespace)},
+	}
+	if err == nil {
+		err = c.user.Create(ctx, review)
+	}
+	switch {
+	case err != nil:
+		return Unchecked.because("%s was not checked: %s", what, describe(err)).withFix("ask a cluster administrator to run the command")
+	case !review.Status.Allowed:
+		return Missing.because("%s may not create datavolumes/source in namespace %s, so it cannot clone the image", user, source.key.Namespace).
+			withFix("grant that permission with a Role and a RoleBinding in that namespace")
+	default:
+		return allowed
+	}
+}

@@ -1,0 +1,69 @@
+package creation
+
+import "fmt"
+
+// Check names a check, as preflight prints it.
+type Check string
+
+// The checks.
+const (
+	CheckNamespace  Check = "namespace"
+	CheckImage      Check = "image"
+	CheckUserData   Check = "user-data"
+	CheckVolumes    Check = "volumes"
+	CheckBMCSecrets Check = "bmc-secret"
+	CheckQuota      Check = "quota"
+	CheckLimitRange Check = "limit-range"
+)
+
+// Severity says what a result means for the members.
+type Severity int
+
+// The severities.
+const (
+	// Fine means that the check has passed.
+	Fine Severity = iota
+	// Unchecked means that the check could not be made.
+	Unchecked
+	// Doubtful means that the members may be delayed, or may not start.
+	Doubtful
+	// Missing means that the members wait for something that can still arrive, such as a Secret.
+	Missing
+	// Fatal means that the members do not start until the spec or the cluster's configuration changes.
+	Fatal
+)
+
+// Result is what a check has found. Reason is a sentence that begins in lower case and has no full stop.
+type Result struct {
+	Check    Check
+	Severity Severity
+	Reason   string
+	Fix      string
+}
+
+// Results lists results in the order of the checks.
+type Results []Result
+
+func (s Severity) because(format string, args ...any) Result {
+	return Result{Severity: s, Reason: fmt.Sprintf(format, args...)}
+}
+
+func (r Result) withFix(fix string) Result {
+	r.Fix = fix
+	return r
+}
+
+func (all Results) of(check Check) Results {
+	for i := range all {
+		all[i].Check = check
+	}
+	return all
+}
+
+// orFine returns all, or one result that has passed if it is empty.
+func (all Results) orFine(reason string) Results {
+	if len(all) > 0 {
+		return all
+	}
+	return Results{Fine.because("%s", reason)}
+}
