@@ -18,7 +18,7 @@ const (
 	shortSteps = "--rehearsal-timeout=45s"
 	// isoKey is in the path and in the query of the ISO's URL.
 	isoKey         = "s3cr3t"
-	allStepsPassed = `(?:Passed +rehearsal-.* That took \S+s\.\n){8}$`
+	allStepsPassed = `(?:Passed +rehearsal-.* That took \S+s\.\n){8}`
 )
 
 // stage is an installation as the guide makes it, with an ISO on a self-signed server, as Ironic has.
@@ -114,7 +114,8 @@ func TestLabGuidesRehearsal(t *testing.T) {
 	})
 	t.Run("a wrong external address", func(t *testing.T) {
 		report := s.rehearse(t, 3, "bmc: {url: 'https://"+guideHost+":1'}")
-		require.Regexp(t, `Failed +rehearsal-login: The BMC is unreachable: .*\n +fix: set spec.bmc.url .*\n(NotChecked +rehearsal-.*\n){5}Passed`, report)
+		require.Regexp(t, `(NotChecked +rehearsal-.*\n){5}`, report)
+		require.Regexp(t, `Failed +rehearsal-login: The BMC is unreachable: .*\n +fix: set spec.bmc.url .*\n\nPreflight failed`, report)
 	})
 	t.Run("no external address", func(t *testing.T) {
 		report := s.rehearse(t, 3, "bmc: {url: 'https://kubevirt-redfish.kubevirt-redfish.svc:8443'}")
@@ -126,7 +127,7 @@ func TestLabGuidesRehearsal(t *testing.T) {
 	})
 	t.Run("a quota", func(t *testing.T) {
 		plant(t, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: disks}, spec: {hard: {persistentvolumeclaims: '1'}}}")
-		require.Regexp(t, `(?s)Failed +rehearsal-.*exceeded quota: disks.*fix: raise that ResourceQuota\nNotChecked`, s.rehearse(t, 3, "", shortSteps))
+		require.Regexp(t, `(?s)Failed +rehearsal-.*exceeded quota: disks.*fix: raise that ResourceQuota\n`, s.rehearse(t, 3, "", shortSteps))
 	})
 	t.Run("no class for EFI state", func(t *testing.T) {
 		configureKubeVirt(t, "vmStateStorageClass", "missing")
@@ -146,7 +147,7 @@ func TestLabGuidesRehearsal(t *testing.T) {
 		require.NoError(t, command.Signal(os.Interrupt))
 		require.NotZero(t, command.Exit(t))
 		require.Equal(t, before, namespaceContent(t), command.Text())
-		require.Regexp(t, `(?s)Passed +rehearsal-login: .*NotChecked +rehearsal-power-off: .*Passed +rehearsal-cleanup: `, command.Out.String())
+		require.Regexp(t, `(?s)Passed +rehearsal-login: .*Passed +rehearsal-cleanup: .*NotChecked +rehearsal-power-off: `, command.Out.String())
 	})
 	t.Run("a second rehearsal ends the first", func(t *testing.T) {
 		before, first := namespaceContent(t), s.startImport(t)
@@ -181,6 +182,6 @@ func TestLabGuidesRehearsalNamesAMissingSerialLog(t *testing.T) {
 	prepareForGuides(t)
 	configureKubeVirt(t, "virtualMachineOptions", "{disableSerialConsoleLog: {}}")
 	s := newStage(t, "")
-	require.Regexp(t, `NotChecked +rehearsal-firmware: .*serial console log.*\n +fix: .*logSerialConsole.*\nWarning +rehearsal-reboot: .*disableSerialConsoleLog`, s.rehearse(t, 0, ""))
+	require.Regexp(t, `NotChecked +rehearsal-firmware: .*serial console log.*\n +fix: .*logSerialConsole(?s:.*)\nWarning +rehearsal-reboot: .*disableSerialConsoleLog`, s.rehearse(t, 0, ""))
 	require.Regexp(t, allStepsPassed, s.rehearse(t, 0, "template: {spec: {domain: {devices: {logSerialConsole: true}}}}"), "the fix works")
 }

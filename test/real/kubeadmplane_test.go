@@ -82,7 +82,7 @@ func installKubeadm(t *testing.T) *kubeadmPlane {
 // restartWaitingMember also shows that a guest agent alone does not make the member healthy.
 func (p *kubeadmPlane) restartWaitingMember(t *testing.T, index int) {
 	const isWaiting = "cat /proc/[0-9]*/cmdline | tr '\\0' ' ' | grep -q 'per-boot/[k]ubeadm' && test ! -e /etc/kubernetes/pki"
-	await(t, "the member's script", func() error {
+	_ = await(t, "the member's script", func() error {
 		_, err := runInGuest(t.Context(), index, isWaiting)
 		return err
 	}, func(err error) bool { return err == nil })
