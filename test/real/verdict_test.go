@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -35,7 +36,8 @@ func TestVerdictOfPreflightIsTheOutcome(t *testing.T) {
 	for _, c := range trials {
 		kubectl(t, "apply", "-n", c.namespace, "-f", c.file)
 	}
-	each("outcome", trial.awaitOutcome)
+	deadline := time.Now().Add(timeout)
+	each("outcome", func(c trial, t *testing.T) { c.awaitOutcome(t, deadline) })
 	each("no late start", func(c trial, t *testing.T) { require.Equal(t, c.Cause == "", c.hasStarted(t)) })
 }
 
@@ -100,16 +102,16 @@ func (c trial) requireVerdict(t *testing.T) {
 	}
 }
 
-func (c trial) awaitOutcome(t *testing.T) {
-	if c.Cause == "" {
-		await(t, "the members to start", func() bool { return c.hasStarted(t) }, func(hasStarted bool) bool { return hasStarted })
-		return
+func (c trial) awaitOutcome(t *testing.T, deadline time.Time) {
+	for ; ; time.Sleep(2 * time.Second) {
+		status, _ := shell.Command(t.Context(), "kubevirt-redfish", "status", "-n", c.namespace).CombinedOutput()
+		hasCause := c.Cause != "" && regexp.MustCompile(c.Cause).Match(status)
+		if hasCause || c.Cause == "" && c.hasStarted(t) {
+			t.Log(string(status))
+			return
+		}
+		require.True(t, time.Now().Before(deadline), "expected the cause %q:\n%s", c.Cause, status)
 	}
-	status := func() string {
-		output, _ := shell.Command(t.Context(), "kubevirt-redfish", "status", "-n", c.namespace).CombinedOutput()
-		return string(output)
-	}
-	t.Log(await(t, "status to name the cause "+c.Cause, status, regexp.MustCompile(c.Cause).MatchString))
 }
 
 // hasStarted is true if the control plane is provisioned, and all its members run.
