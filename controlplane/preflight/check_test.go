@@ -159,7 +159,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		},
 		"bmc-secret": {
 			"unlabelled":      {spec("bmc: {secretNames: [login]}").and(objects{"Secret site/login": ""}), Warning, "label"},
-			"other namespace": {spec("bmc: {secretNames: [other/login]}"), Failed, "in this namespace"},
+			"other namespace": {spec("bmc: {secretNames: [other/login]}"), Failed, `"other/login" in spec.bmc.secretNames is not the name`},
 		},
 		"volumes": {"Secret": {spec("template: {spec: {volumes: [{name: s, secret: {secretName: keys}}]}}"), Warning, "Secret site/keys does not exist"}},
 		"limit-range": {

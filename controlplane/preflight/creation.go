@@ -3,7 +3,6 @@ package preflight
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -67,11 +66,7 @@ var statuses = map[creation.Severity]Status{
 }
 
 func resultOf(r creation.Result) Result {
-	sentence := r.Reason + "."
-	if first, _, _ := strings.Cut(sentence, " "); !strings.ContainsAny(first, ":.") { // as in the name of a user or a field
-		sentence = strings.ToUpper(sentence[:1]) + sentence[1:]
-	}
-	return Result{Status: statuses[r.Severity], Reason: sentence, Fix: r.Fix}
+	return Result{Status: statuses[r.Severity], Reason: r.Sentence(), Fix: r.Fix}
 }
 
 func reportFrom(results creation.Results) (report Report) {

@@ -46,8 +46,8 @@ type Facts struct {
 }
 
 // Read collects the facts for a defaulted control plane, which need not exist. Lists are paged, so reader must not be a
-// cache. A denied permission is not an error; the affected checks become [NotChecked]. Read
-// does not connect to an image's address unless reader is the client of one of this program's commands.
+// cache. A denied permission is not an error; the affected checks become [NotChecked]. An image's
+// address is fetched only for this program's commands, whose reader is a [creation.User].
 func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
 	c, err := readCluster(ctx, reader)
 	if err != nil {

@@ -102,7 +102,9 @@ func (f *Facts) mismatchReason(node *corev1.Node) string {
 	devConfig := ptr.Deref(f.cluster.kubeVirt.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 	pod := &corev1.Pod{Spec: corev1.PodSpec{NodeSelector: labels.Merge(m.NodeSelector, devConfig.NodeSelectors), Affinity: m.Affinity}}
 	selected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // an invalid term matches nothing
-	for _, spread := range m.TopologySpreadConstraints {                 // the scheduler passes over a node without the key of a strict one
+
+	// The scheduler also passes over a node without the key of a strict constraint.
+	for _, spread := range m.TopologySpreadConstraints {
 		if spread.WhenUnsatisfiable == corev1.DoNotSchedule && !metav1.HasLabel(node.ObjectMeta, spread.TopologyKey) {
 			key = spread.TopologyKey
 		}

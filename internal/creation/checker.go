@@ -6,6 +6,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
@@ -89,8 +90,12 @@ type reference struct {
 
 func (r reference) String() string { return r.kind + " " + r.key.String() }
 
-// get returns [Fine] if it has read the object, [Missing] if there is none, and [Unchecked] if it may not look.
+// get returns [Fine] if it has read the object, [Missing] if there is none, [Fatal] if there can be none, and [Unchecked]
+// if it may not look.
 func (c *checker) get(ctx context.Context, r reference) (Result, error) {
+	if len(validation.IsDNS1123Subdomain(r.key.Name)) > 0 { // the client would refuse to ask for some of these
+		return Fatal.because("%q in %s is not the name of a %s", r.key.Name, r.field, r.kind).withFix("use a name without a namespace"), nil
+	}
 	isReadByController := r.kind == "Secret" || r.kind == "PersistentVolumeClaim"
 	if c.user == nil && !isReadByController {
 		return onlyInCommand(r.String()), nil

@@ -97,7 +97,7 @@ func (c *checker) checkCloneAccess(ctx context.Context, source reference) Result
 	case err != nil:
 		return Unchecked.because("%s was not checked: %s", what, describe(err)).withFix("ask a cluster administrator to run the command")
 	case !review.Status.Allowed:
-		return Missing.because("%s may not create datavolumes/source in namespace %s, so it cannot clone the image", user, source.key.Namespace).
+		return Missing.because("the controller cannot clone the image: %s may not create datavolumes/source in namespace %s", user, source.key.Namespace).
 			withFix("grant that permission with a Role and a RoleBinding in that namespace")
 	default:
 		return allowed

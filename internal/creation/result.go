@@ -1,6 +1,9 @@
 package creation
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // Check names a check, as preflight prints it.
 type Check string
@@ -33,13 +36,16 @@ const (
 	Fatal
 )
 
-// Result is what a check has found. Reason is a sentence that begins in lower case and has no full stop.
+// Result is what a check has found. Reason can be part of an error message.
 type Result struct {
 	Check    Check
 	Severity Severity
 	Reason   string
 	Fix      string
 }
+
+// Sentence returns the reason as a sentence of its own.
+func (r Result) Sentence() string { return strings.ToUpper(r.Reason[:1]) + r.Reason[1:] + "." }
 
 // Results lists results in the order of the checks.
 type Results []Result

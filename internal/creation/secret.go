@@ -3,7 +3,6 @@ package creation
 import (
 	"context"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -55,8 +54,9 @@ func (c *checker) checkUserDataOf(ctx context.Context, member, secretName string
 		problem = userdata.Problem(secretName, secret.into.(*corev1.Secret))
 	case Missing:
 		problem = userdata.Problem(secretName, nil)
-	default:
+	case Unchecked:
 		problem = c.reportedUserDataProblem(member, secretName)
+	default:
 	}
 	if problem == "" {
 		return result, nil
@@ -77,17 +77,12 @@ func (r *Request) reportedUserDataProblem(member, secretName string) string {
 
 // CheckBMCSecrets checks the Secrets in spec.bmc.secretNames. A member starts without them, but no installer can reach it.
 func (r *Request) CheckBMCSecrets(ctx context.Context, reader client.Reader) (all Results, err error) {
-	const field = "spec.bmc.secretNames"
 	names := r.Plane.Spec.BMC.SecretNames
 	if len(names) == 0 {
 		return nil, nil
 	}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
-		if strings.Contains(name, "/") {
-			all = append(all, Fatal.because("%s contains %s, which is not the name of a Secret in this namespace", field, name).withFix("remove the prefix"))
-			continue
-		}
-		secret := r.secret(name, field)
+		secret := r.secret(name, "spec.bmc.secretNames")
 		result, err := newChecker(reader, r).get(ctx, secret)
 		if err != nil {
 			return nil, err

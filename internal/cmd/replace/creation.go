@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -42,14 +41,13 @@ func (r *replacement) checkCreation(ctx context.Context, s *state, want *kubevir
 // judge also refuses for what may still arrive, because the old disks would be gone meanwhile.
 func (r *replacement) judge(results creation.Results) error {
 	for _, result := range results {
-		note := strings.ToUpper(result.Reason[:1]) + result.Reason[1:] + "."
 		switch result.Severity {
 		case creation.Fatal, creation.Missing:
 			return fmt.Errorf("%s; %s", result.Reason, result.Fix)
 		case creation.Doubtful:
-			r.notes = append(r.notes, note)
+			r.notes = append(r.notes, result.Sentence())
 		case creation.Unchecked:
-			r.noteUnchecked(note)
+			r.noteUnchecked(result.Sentence())
 		case creation.Fine:
 		}
 	}
