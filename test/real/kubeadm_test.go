@@ -30,8 +30,13 @@ func TestKubeadmClusterKeepsEveryAcknowledgedWrite(t *testing.T) {
 	})
 	p.test(t, "rollout", func(t *testing.T) {
 		p.example.patchPlane(t, "spec: {memory: 1600Mi}")
-		kubectl(t, "-n", p.namespace, "apply", "-f", p.example.path())
-		p.writeDuring(t, [3][]string{restart, restart, restart}, func(ctx context.Context) error { return p.wait(ctx, t, "condition=Progressing=False") })
+		p.writeDuring(t, [3][]string{restart, restart, restart}, func(ctx context.Context) error {
+			// The first guest shuts down within a second, so the change must not come before its log is marked.
+			if err := execute(ctx, t, "kubectl", "-n", p.namespace, "apply", "-f", p.example.path()); err != nil {
+				return err
+			}
+			return p.wait(ctx, t, "condition=Progressing=False")
+		})
 		for i := range kubeadmIPs {
 			require.Equal(t, "1600Mi", p.member(t, i).vmi().Spec.Domain.Memory.Guest.String())
 		}
