@@ -8,7 +8,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -37,22 +36,11 @@ func (r *Request) checkClaims(vm *kubevirtv1.VirtualMachine) (all Results) {
 		claim := r.findClaim(name)
 		exists := claim != nil && claim.DeletionTimestamp == nil
 		isCreated := slices.ContainsFunc(created, func(v *cdiv1.DataVolume) bool { return v.Name == name })
-		switch {
-		case exists:
-		case !isCreated:
+		if !exists && !isCreated {
 			all = append(all, Missing.because("the PersistentVolumeClaim %s, which a template names, does not exist", name).withFix("create it, or correct the template"))
-		case !r.IsReplacement && r.findExisting(vm.Name) == nil && r.isAdopted(name):
-			all = append(all, Missing.because("the PersistentVolumeClaim %s of member %s does not exist, so the member waits for a confirmation", name, vm.Name).
-				withFix("restore it, or correct spec.members"))
 		}
 	}
 	return all
-}
-
-func (r *Request) isAdopted(claimName string) bool {
-	return slices.ContainsFunc(r.Plane.Spec.Members, func(m v1alpha1.Member) bool {
-		return slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == claimName })
-	})
 }
 
 // referencesOf returns the Secret or ConfigMap without which the member's pod does not start.

@@ -108,6 +108,7 @@ func (c trial) awaitOutcome(t *testing.T, deadline time.Time) {
 		hasCause := c.Cause != "" && regexp.MustCompile(c.Cause).Match(status)
 		if hasCause || c.Cause == "" && c.hasStarted(t) {
 			t.Log(string(status))
+			require.Regexp(t, c.Event, kubectl(t, "-n", c.namespace, "get", "events"))
 			return
 		}
 		require.True(t, time.Now().Before(deadline), "expected the cause %q:\n%s", c.Cause, status)

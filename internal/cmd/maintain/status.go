@@ -134,7 +134,7 @@ func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (war
 		return nil, err
 	}
 	for _, p := range planes.Items {
-		for _, warning := range []string{describeHold(&p), describeProvisioning(&p), describeReplacement(&p)} {
+		for _, warning := range []string{describeHold(&p), describeProvisioning(&p), describeFailedPreflight(&p), describeReplacement(&p)} {
 			if warning != "" && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
 			}
@@ -164,6 +164,18 @@ func describeProvisioning(p *v1alpha1.VirtualizedControlPlane) string {
 		return ""
 	}
 	return text.Printable(provisioned.Message)
+}
+
+// describeFailedPreflight returns the worst result of a failed preflight while the disks are not ready. That is often the
+// only word of the cause: CDI reports a quota that refuses its temporary claims in Events alone.
+func describeFailedPreflight(p *v1alpha1.VirtualizedControlPlane) string {
+	provisioned := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Provisioned)
+	awaitsDisks := provisioned != nil && provisioned.Reason == v1alpha1.ReasonAwaitingDisks
+	if !awaitsDisks || !meta.IsStatusConditionFalse(p.Status.Conditions, v1alpha1.PreflightPassed) {
+		return ""
+	}
+	worst, _, _ := strings.Cut(meta.FindStatusCondition(p.Status.Conditions, v1alpha1.PreflightPassed).Message, "\n")
+	return "preflight has failed: " + text.Printable(worst)
 }
 
 // describeReplacement returns "" unless a replacement is in progress. It shortens the record's texts, which a tenant wrote.

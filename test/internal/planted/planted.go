@@ -38,19 +38,22 @@ type Case struct {
 	Verdict string
 	// Cause matches the output of status, which says why the members do not start. It is empty if they start.
 	Cause string
+	// Event matches one in the namespace. It is for a cause that status takes from the controller's own preflight.
+	Event string
 }
 
 // CreationChecks matches a result that says that a member cannot be created, or that this is unknown.
 const CreationChecks = `(?m)^(Failed|Warning|NotChecked) +(namespace|image|user-data|volumes|bmc-secret|quota|limit-range|storage):.*`
 
 const (
-	fromImage  = "rootDisk: {source: {http: {url: 'IMAGES/os.iso'}}}"
-	userData   = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {userdata: '#cloud-config'}}"
-	noRoom     = "Failed +hosts: Only 0 of 1 members fit.*"
-	noNode     = "no node is available"
-	notFetched = "NotChecked +image: The source of rootDisk was not checked"
-	lacksClaim = "{spec: {domain: {devices: {disks: [{name: extra}]}}, volumes: [{name: extra, persistentVolumeClaim: {claimName: absent}}]}}"
-	adopted    = "template: {spec: {domain: {devices: {disks: [{name: os}]}}, volumes: [{name: os, dataVolume: {name: absent}}]}}"
+	fromImage    = "rootDisk: {source: {http: {url: 'IMAGES/os.iso'}}}"
+	userData     = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {userdata: '#cloud-config'}}"
+	noRoom       = "Failed +hosts: Only 0 of 1 members fit.*"
+	noNode       = "no node is available"
+	notFetched   = "NotChecked +image: The source of rootDisk was not checked"
+	quotaRefusal = `"prime-\S+" is forbidden: exceeded quota: disks`
+	lacksClaim   = "{spec: {domain: {devices: {disks: [{name: extra}]}}, volumes: [{name: extra, persistentVolumeClaim: {claimName: absent}}]}}"
+	adopted      = "template: {spec: {domain: {devices: {disks: [{name: os}]}}, volumes: [{name: os, dataVolume: {name: absent}}]}}"
 )
 
 func source(text string) string { return "rootDisk: {source: {" + text + "}}" }
@@ -87,14 +90,14 @@ var Cases = map[string]Case{
 
 	"quota without room for a second claim": {
 		Spec: "replicas: 3, rootDisk: {size: 120Gi}", Before: storageQuota("400Gi"),
-		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "exceeded quota: disks",
+		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "ResourceQuota disks", Event: quotaRefusal,
 	},
 	"quota without room for an import": {
 		Spec: "replicas: 3, rootDisk: {size: 40Gi, source: {http: {url: 'IMAGES/os.iso'}}}", Before: storageQuota("150Gi"),
-		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "exceeded quota: disks",
+		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "ResourceQuota disks", Event: quotaRefusal,
 	},
 	"quota in the file without room for scratch space": {
-		Spec: fromImage, With: storageQuota("3200Mi"), Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "exceeded quota: disks",
+		Spec: fromImage, With: storageQuota("3200Mi"), Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "ResourceQuota disks", Event: quotaRefusal,
 	},
 	"quota for one disk at a time": {
 		Spec: "dataDisks: [{name: a, size: 1Gi}, {name: b, size: 1Gi}]", Before: storageQuota("4400Mi"), Verdict: "Warning +quota: ResourceQuota disks is tight",
@@ -102,7 +105,7 @@ var Cases = map[string]Case{
 	"disk above a LimitRange": {
 		Fields: []string{"rootDisk.size", "dataDisks.size"}, Spec: "dataDisks: [{name: etcd, size: 9Gi}]",
 		Before:  []string{"{apiVersion: v1, kind: LimitRange, metadata: {name: disks}, spec: {limits: [{type: PersistentVolumeClaim, max: {storage: 2Gi}}]}}"},
-		Verdict: "Failed +limit-range: LimitRange disks rejects the disk cp-0-etcd", Cause: "DataVolume cp-0-etcd",
+		Verdict: "Failed +limit-range: LimitRange disks rejects the disk cp-0-etcd", Cause: "LimitRange disks rejects",
 	},
 
 	"image that answers 404": {
@@ -165,17 +168,16 @@ var Cases = map[string]Case{
 		Fields: []string{"members.template"}, Spec: "members: [{name: master, template: " + lacksClaim + "}]",
 		Verdict: "Warning +volumes: The PersistentVolumeClaim absent", Cause: "absent",
 	},
-	"adopted claim": {
+	"claim of an adopted member, which the controller creates": {
 		Fields: []string{"members.volumes.claimName"}, Spec: "members: [{name: master, volumes: [{claimName: absent, size: 1Gi}], " + adopted + "}]",
-		Verdict: "Warning +volumes: The PersistentVolumeClaim absent .* confirmation", Cause: "(?i)confirm",
 	},
 	"storage class": {
 		Fields: []string{"rootDisk.storageClassName", "dataDisks.storageClassName", "members.volumes.storageClassName"},
-		Spec:   "rootDisk: {storageClassName: absent}", Verdict: "Failed +storage: Disk root: storage class absent not found", Cause: "DataVolume cp-0-root",
+		Spec:   "rootDisk: {storageClassName: absent}", Verdict: "Failed +storage: Disk root: storage class absent not found", Cause: "storage class absent not found",
 	},
 	"network": {
 		Fields: []string{"networks.networkAttachmentDefinition"}, Spec: "networks: [{name: machines, networkAttachmentDefinition: absent}]",
-		Verdict: "Failed +network: .* does not exist", Cause: "absent",
+		Verdict: "Failed +network: .* does not exist", Cause: "failed to configure vmi network", // the lab has no Multus to name it
 	},
 	"binding plugin": {
 		Fields: []string{"networks.binding"}, Spec: "networks: [{name: pod, binding: absent}]",
