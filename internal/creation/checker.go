@@ -70,7 +70,7 @@ func (c *checker) checkNamespace(ctx context.Context) (Results, error) {
 		return Results{Fatal.because("the controller is limited to other namespaces, so it creates nothing in %s", namespace).
 			withFix("add " + namespace + " to the chart value managedNamespaces")}, nil
 	default:
-		return Results{Fine.because("the controller is not limited to other namespaces than %s", namespace)}, nil
+		return Results{Fine.because("the controller's namespaces include %s", namespace)}, nil
 	}
 }
 
