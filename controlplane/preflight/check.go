@@ -16,7 +16,7 @@ var checks = []struct {
 	run   func(*Facts) Report
 	needs []kind
 }{
-	{"members", (*Facts).checkUnadopted, []kind{kindVMs}},
+	{"members", (*Facts).checkMembers, []kind{kindVMs, kindPVCs}},
 	{"identity", (*Facts).checkIdentity, []kind{kindVMs}},
 	{"kubevirt", (*Facts).checkKubeVirt, []kind{kindKubeVirts}},
 	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},

@@ -41,6 +41,7 @@ func TestValidClusterPassesEveryCheck(t *testing.T) {
 func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 	const (
 		member      = vmpolicy.ClusterLabel + ": prod, kubevirt.io: virt-launcher"
+		managed     = vmpolicy.ClusterLabel + ": prod, " + markers.ManagedBy + ": " + markers.Product
 		vm          = "{metadata: {labels: {" + member + "}}, spec: {template: {spec: {domain: {devices: {interfaces: [{macAddress: 02-00-00-00-00-0A}]}}}}}}"
 		migrates    = "spec: {workloadUpdateStrategy: {workloadUpdateMethods: [LiveMigrate]}}"
 		local       = "{provisioner: topolvm.io, volumeBindingMode: WaitForFirstConsumer}"
@@ -249,8 +250,14 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"dedicated": {spec("template: null, dedicatedCPUs: true"), Passed, ""},
 		},
 		"members": {
-			"unmanaged":             {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + member + "}}"}, Failed, "master-0"},
-			"another control plane": {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + vmpolicy.ClusterLabel + ": stage}}"}, Passed, ""},
+			"unmanaged":                   {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + member + "}}"}, Failed, "master-0"},
+			"another control plane":       {objects{"VirtualMachine site/master-0": "metadata: {labels: {" + vmpolicy.ClusterLabel + ": stage}}"}, Passed, ""},
+			"foreign VM":                  {objects{"VirtualMachine site/prod-1": ""}, Failed, "VirtualMachine prod-1 already exists"},
+			"VM beyond the replicas":      {objects{"VirtualMachine site/prod-4": ""}, Passed, ""},
+			"member without its label":    {objects{planeKey: "metadata: {uid: a}", "VirtualMachine site/prod-1": "metadata: {ownerReferences: [{uid: a, controller: true}]}"}, Passed, ""},
+			"foreign claim":               {objects{"PersistentVolumeClaim site/prod-2-root": ""}, Failed, "PersistentVolumeClaim prod-2-root already exists"},
+			"retained claim":              {objects{"PersistentVolumeClaim site/prod-2-root": "metadata: {labels: {" + managed + "}}"}, Passed, ""},
+			"claim of an existing member": {objects{"VirtualMachine site/prod-2": "metadata: {labels: {" + managed + "}}", "PersistentVolumeClaim site/prod-2-root": ""}, Passed, ""},
 		},
 		"downtime": {
 			"single member": {spec("replicas: 1"), Warning, "automatic node upgrade"},

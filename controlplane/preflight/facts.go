@@ -34,6 +34,8 @@ type Facts struct {
 	pvcs        []corev1.PersistentVolumeClaim
 	quotas      []corev1.ResourceQuota
 	limitRanges []corev1.LimitRange
+	// namesakes are the VMs that have a member's name, but not the label.
+	namesakes []kubevirtv1.VirtualMachine
 	// priorityClass is nil if it does not exist.
 	priorityClass *schedulingv1.PriorityClass
 	// attachments is keyed by network name.
@@ -97,7 +99,7 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	}
 	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
-	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns, client.MatchingLabels{vmpolicy.ClusterLabel: f.plane.Name}), appendTo(&f.vms))
+	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns), f.addVM)
 	forEach(ctx, l, listOf(kindPods, &corev1.PodList{}, ns, client.MatchingLabels(vmpolicy.LauncherLabels(f.plane.Name))), appendTo(&f.pods))
 	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
 	// Read quotas last, so that a concurrently created object counts twice rather than never. Only failures are
@@ -114,6 +116,14 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	}
 	f.records = resolveRecords(ctx, resolve, f.plane.Spec.Cluster)
 	return f.readAttachments(ctx, reader)
+}
+
+func (f *Facts) addVM(vm *kubevirtv1.VirtualMachine) {
+	if vm.Labels[vmpolicy.ClusterLabel] == f.plane.Name {
+		f.vms = append(f.vms, *vm)
+	} else if vmpolicy.IndexOf(f.plane, vm.Name) >= 0 {
+		f.namesakes = append(f.namesakes, *vm)
+	}
 }
 
 func (f *Facts) capabilities() vmpolicy.Capabilities {

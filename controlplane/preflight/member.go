@@ -22,10 +22,10 @@ func (f *Facts) existingVM(name string) *kubevirtv1.VirtualMachine {
 	return nil
 }
 
-func (f *Facts) checkUnadopted() Report {
+func (f *Facts) checkMembers() Report {
 	names := vmpolicy.Unadopted(f.plane, f.vms)
 	if len(names) == 0 {
-		return Report{Passed.Because("No unmanaged control plane has this name.")}
+		return reportFrom(f.request().CheckNames(f.namesakes)).orPassed("Nothing else has the names of the control plane, its members or their disks.")
 	}
 	return Report{Failed.Because("An unmanaged control plane has this name, so the controller creates nothing. Its VMs: %s.", joinTruncated(names)).
 		WithFix(fmt.Sprintf("use another name, or run: kubevirt-redfish adopt -n %s %s %s", f.plane.Namespace, f.plane.Name, strings.Join(names, " ")))}

@@ -32,6 +32,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -273,7 +274,7 @@ func (s *scope) requeueIn(after time.Duration) {
 
 // isManaged reports whether o was created for this control plane or a previous one of the same name.
 func (s *scope) isManaged(o client.Object) bool {
-	return o.GetLabels()[markers.ManagedBy] == markers.Product && o.GetLabels()[markers.Cluster] == s.Plane.Name
+	return creation.IsManaged(s.Plane, o)
 }
 
 // verifyGeneration checks with a live read that the spec is unchanged. Call it before an irreversible write.

@@ -102,7 +102,7 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	if m == nil || m.VM == nil {
 		return false
 	}
-	if s.isAdoptedVolume(m.Name, want.Name) {
+	if creation.IsAdoptedVolume(s.Plane, m.Name, want.Name) {
 		return !slices.Contains(vmpolicy.DiskClaims(m.VM), want.Name)
 	}
 	return slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
@@ -110,17 +110,11 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	})
 }
 
-func (s *scope) isAdoptedVolume(name, claimName string) bool {
-	return slices.ContainsFunc(s.Plane.Spec.Members, func(m v1alpha1.Member) bool {
-		return m.Name == name && slices.ContainsFunc(m.Volumes, func(v v1alpha1.MemberVolume) bool { return v.ClaimName == claimName })
-	})
-}
-
 // isAdoptedClaim reports whether an adopted member's disk is a claim that needs no DataVolume. After a failed read,
 // createVolume reads the claim again.
 func (s *scope) isAdoptedClaim(ctx context.Context, name string, want *cdiv1.DataVolume) bool {
 	var claim corev1.PersistentVolumeClaim
-	if !s.isAdoptedVolume(name, want.Name) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
+	if !creation.IsAdoptedVolume(s.Plane, name, want.Name) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
 		return false
 	}
 	return claim.DeletionTimestamp == nil && !hasOwnerOfKind(&claim, "DataVolume")

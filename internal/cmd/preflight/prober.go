@@ -44,6 +44,7 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 		return nil, err
 	}
 	var report preflight.Report
+	report.Add("controller", p.checkController(ctx)...)
 	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
 	report.Add("bmc", p.checkBMC(ctx, plane))
 	if p.ISO != "" {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	batchv1 "k8s.io/api/batch/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -143,5 +144,20 @@ func TestAServiceNameThatCannotBeReachedIsNotAFailure(t *testing.T) {
 		var plane v1alpha1.VirtualizedControlPlane
 		plane.Spec.BMC.URL = "https://" + host + ":8443"
 		require.Equal(t, want, p.checkBMC(t.Context(), &plane).Status, host)
+	}
+}
+
+func TestAStoppedControllerIsReported(t *testing.T) {
+	for name, c := range map[string]struct {
+		renewedAgo time.Duration
+		want       int
+	}{"running": {0, 0}, "stopped": {2 * time.Hour, 1}} {
+		lease := &coordinationv1.Lease{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "bmc", Name: markers.LeaderLease},
+			Spec:       coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(time.Now().Add(-c.renewedAgo))), LeaseDurationSeconds: new(int32(3600))},
+		}
+		byName := func(o client.Object) []string { return []string{o.GetName()} }
+		p := Prober{Client: fake.NewClientBuilder().WithObjects(lease).WithIndex(lease, "metadata.name", byName).Build()}
+		require.Len(t, p.checkController(t.Context()).With(preflight.Warning), c.want, name)
 	}
 }

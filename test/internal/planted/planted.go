@@ -43,7 +43,7 @@ type Case struct {
 }
 
 // CreationChecks matches a result that says that a member cannot be created, or that this is unknown.
-const CreationChecks = `(?m)^(Failed|Warning|NotChecked) +(namespace|image|user-data|volumes|bmc-secret|quota|limit-range|storage):.*`
+const CreationChecks = `(?m)^(Failed|Warning|NotChecked) +(controller|members|namespace|image|user-data|volumes|bmc-secret|quota|limit-range|storage):.*`
 
 const (
 	fromImage    = "rootDisk: {source: {http: {url: 'IMAGES/os.iso'}}}"
@@ -87,6 +87,17 @@ var Cases = map[string]Case{
 	},
 
 	"unmanaged namespace": {IsUnmanaged: true, Verdict: "Failed +namespace: The controller is limited to other namespaces", Cause: "limited to other namespaces"},
+
+	"VM with a member's name": {
+		Before: []string{"{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: cp-0}, spec: {runStrategy: Halted, " +
+			"template: {spec: {domain: {memory: {guest: 128Mi}, devices: {}}}}}}"},
+		Verdict: "Failed +members: VirtualMachine cp-0 already exists", Cause: "VirtualMachine cp-0 already exists",
+	},
+	"claim with a disk's name": {
+		Before: []string{"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: cp-0-root}, " +
+			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"},
+		Verdict: "Failed +members: PersistentVolumeClaim cp-0-root already exists", Cause: "PersistentVolumeClaim cp-0-root already exists",
+	},
 
 	"quota without room for a second claim": {
 		Spec: "replicas: 3, rootDisk: {size: 120Gi}", Before: storageQuota("400Gi"),
