@@ -7,8 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"os"
-	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -27,7 +26,8 @@ type preflightFlags struct {
 	// Strict also counts warnings and skipped checks as findings.
 	Strict bool
 
-	file, caFile      string
+	files             []string
+	caFile            string
 	serverNamespace   string
 	maxSize           resource.QuantityValue
 	clientCertificate cmdutil.ClientCertificateFlags
@@ -47,7 +47,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVarP(&o.file, "filename", "f", "", "`FILE` with one VirtualizedControlPlane, and any objects that it needs; - is standard input")
+	flags.StringArrayVarP(&o.files, "filename", "f", nil, "`FILE` with one VirtualizedControlPlane, or with objects that it needs; can be repeated, and - is standard input")
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
 	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
@@ -95,7 +95,7 @@ func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) e
 	}
 	o.BMC = factory.BMCTransport(bmcTLSConfig(o.Roots, certificates))
 	o.ISOMaxSize = o.maxSize.Value()
-	o.Manifest, err = readManifest(o.file, cmd)
+	o.Manifest, err = readManifest(o.files, cmd)
 	return err
 }
 
@@ -120,24 +120,15 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 	if err != nil && (!o.Rehearsal.Enabled || report == nil) {
 		return err
 	}
-	writeErr := o.Output.Write(cmd.OutOrStdout(), report, func(w io.Writer) error { return writeText(w, report) })
+	writeErr := o.Output.Write(cmd.OutOrStdout(), report, func(w io.Writer) error { return writeText(w, report, o.Strict) })
 	return cmp.Or(err, writeErr, cmdutil.ReportFindings(report, o.Strict))
 }
 
-func readManifest(path string, cmd *cobra.Command) (*Manifest, error) {
-	if path == "" {
+func readManifest(paths []string, cmd *cobra.Command) (*Manifest, error) {
+	if len(paths) == 0 || slices.Contains(paths, "") {
 		return nil, errors.New("--filename: is required")
 	}
-	in := cmd.InOrStdin()
-	if path != "-" {
-		file, err := os.Open(filepath.Clean(path))
-		if err != nil {
-			return nil, fmt.Errorf("--filename: %w", err)
-		}
-		defer func() { _ = file.Close() }()
-		in = file
-	}
-	manifest, err := Parse(in)
+	manifest, err := readFiles(paths, cmd.InOrStdin())
 	if err != nil {
 		return nil, fmt.Errorf("--filename: %w", err)
 	}

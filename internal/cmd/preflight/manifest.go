@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -22,25 +24,61 @@ import (
 // manifestLimits leaves room for a bundle with other objects, such as CRDs.
 var manifestLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
 
-// Manifest is the content of a file.
+// Manifest is the content of the files that the user would apply together.
 type Manifest struct {
-	// Plane is its only VirtualizedControlPlane.
+	// Plane is their only VirtualizedControlPlane.
 	Plane  *unstructured.Unstructured
 	Others []*unstructured.Unstructured
 }
 
-// Parse reads a YAML or JSON stream.
-func Parse(r io.Reader) (*Manifest, error) {
-	objects, err := inputfile.Objects(r, manifestLimits)
+// readFiles takes - for standard input.
+func readFiles(paths []string, stdin io.Reader) (*Manifest, error) {
+	var all []*unstructured.Unstructured
+	for _, path := range paths {
+		objects, err := readFile(path, stdin)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, objects...)
+	}
+	return newManifest(all)
+}
+
+func readFile(path string, in io.Reader) ([]*unstructured.Unstructured, error) {
+	if path != "-" {
+		file, err := os.Open(filepath.Clean(path))
+		if err != nil {
+			return nil, err
+		}
+		defer func() { _ = file.Close() }()
+		in = file
+	}
+	objects, err := parseObjects(in)
+	if err != nil && path != "-" {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return objects, err
+}
+
+// parseObjects reads a YAML or JSON stream.
+func parseObjects(r io.Reader) (all []*unstructured.Unstructured, err error) {
+	documents, err := inputfile.Objects(r, manifestLimits)
 	if err != nil {
 		return nil, err
 	}
-	var planes, others []*unstructured.Unstructured
-	for _, object := range objects {
+	for _, document := range documents {
 		o := &unstructured.Unstructured{}
-		if err := json.Unmarshal(object, &o.Object); err != nil {
+		if err := json.Unmarshal(document, &o.Object); err != nil {
 			return nil, err
 		}
+		all = append(all, o)
+	}
+	return all, nil
+}
+
+func newManifest(objects []*unstructured.Unstructured) (*Manifest, error) {
+	var planes, others []*unstructured.Unstructured
+	for _, o := range objects {
 		if o.GetKind() == "VirtualizedControlPlane" {
 			planes = append(planes, o)
 		} else {

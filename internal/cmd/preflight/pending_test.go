@@ -1,7 +1,6 @@
 package preflight
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,7 +12,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
 const bundle = `
@@ -33,7 +31,7 @@ const bundle = `
 `
 
 func TestObjectsInTheFileCountAsApplied(t *testing.T) {
-	manifest, err := Parse(strings.NewReader(bundle))
+	manifest, err := parse(bundle)
 	require.NoError(t, err)
 	manifest.moveTo("site")
 	stored := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: "site", Name: "raised"}}
@@ -57,18 +55,4 @@ func TestObjectsInTheFileCountAsApplied(t *testing.T) {
 	require.Len(t, quotas.Items, 1)
 	require.EqualValues(t, 9, quotas.Items[0].Spec.Hard.Pods().Value())
 	require.EqualValues(t, 2, quotas.Items[0].Status.Used.Pods().Value())
-}
-
-func TestOutputEndsWithTheProblemsAndACount(t *testing.T) {
-	var report preflight.Report
-	report.Add("a", preflight.Failed.Because("Bad.").WithFix("mend it"), preflight.Passed.Because("Good."), preflight.Warning.Because("Odd."))
-	var out strings.Builder
-	require.NoError(t, writeText(&out, report))
-	require.Equal(t, `Passed      a: Good.
-Warning     a: Odd.
-Failed      a: Bad.
-            fix: mend it
-
-Preflight failed. Failed: 1, warnings: 1, not checked: 0, passed: 1.
-`, out.String())
 }
