@@ -42,22 +42,22 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	}
 	other := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
 
-	require.Equal(t, outcome{13, 5, 1, retryAfter}, run(prod))
-	require.Equal(t, outcome{0, 5, 2, retryAfter}, run(client.ObjectKeyFromObject(other)), "the cluster snapshot is shared")
+	require.Equal(t, outcome{13, 6, 1, retryAfter}, run(prod))
+	require.Equal(t, outcome{0, 6, 2, retryAfter}, run(client.ObjectKeyFromObject(other)), "the cluster snapshot is shared")
 	failed := planeOf(t, c)
 	now = now.Add(retryAfter)
-	require.Equal(t, outcome{13, 5, 2, retryAfter}, run(prod))
+	require.Equal(t, outcome{13, 6, 2, retryAfter}, run(prod))
 	require.Equal(t, failed, planeOf(t, c), "an unchanged condition is not rewritten")
 
 	require.NoError(t, c.Delete(t.Context(), other))
-	require.Equal(t, outcome{0, 5, 3, 0}, run(prod))
+	require.Equal(t, outcome{0, 6, 3, 0}, run(prod))
 	now = now.Add(time.Hour)
 	require.Equal(t, outcome{0, 0, 3, 0}, run(prod))
 
 	changed := planeOf(t, c)
 	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
 	require.NoError(t, c.Update(t.Context(), changed))
-	require.Equal(t, outcome{13, 5, 4, 0}, run(prod))
+	require.Equal(t, outcome{13, 6, 4, 0}, run(prod))
 	require.Equal(t, "PassedWithWarnings", currentCondition(planeOf(t, c)).Reason)
 }
 

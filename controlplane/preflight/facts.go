@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
@@ -32,6 +33,7 @@ type Facts struct {
 	pods        []corev1.Pod
 	vms         []kubevirtv1.VirtualMachine
 	pvcs        []corev1.PersistentVolumeClaim
+	budgets     []policyv1.PodDisruptionBudget
 	quotas      []corev1.ResourceQuota
 	limitRanges []corev1.LimitRange
 	// namesakes are the VMs that have a member's name, but not the label.
@@ -92,16 +94,18 @@ func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
 	return f
 }
 
-// readNamespace makes five list calls, resolves DNS names and gets each object that the spec names.
+// readNamespace makes six list calls, resolves DNS names and gets each object that the spec names.
 func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve Resolver) error {
 	if f.invalid != nil {
 		return nil //nolint:nilerr // Check reports it
 	}
 	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
+	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, ns), appendTo(&f.budgets))
+	// Read claims before VMs, because a claim looks used if it names a VM that is not in the list.
+	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
 	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns), f.addVM)
 	forEach(ctx, l, listOf(kindPods, &corev1.PodList{}, ns, client.MatchingLabels(vmpolicy.LauncherLabels(f.plane.Name))), appendTo(&f.pods))
-	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
 	// Read quotas last, so that a concurrently created object counts twice rather than never. Only failures are
 	// rechecked.
 	forEach(ctx, l, listOf(kindQuotas, &corev1.ResourceQuotaList{}, ns), appendTo(&f.quotas))

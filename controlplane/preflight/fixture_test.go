@@ -76,7 +76,8 @@ var (
 		"VirtualizedControlPlane": v1alpha1.GroupVersion.String(), "StorageClass": "storage.k8s.io/v1", "NetworkAttachmentDefinition": "k8s.cni.cncf.io/v1",
 		"KubeVirt": "kubevirt.io/v1", "VirtualMachine": "kubevirt.io/v1", "VirtualMachineInstance": "kubevirt.io/v1",
 		"CDI": "cdi.kubevirt.io/v1beta1", "StorageProfile": "cdi.kubevirt.io/v1beta1",
-		"CSIDriver": "storage.k8s.io/v1", "PriorityClass": "scheduling.k8s.io/v1", "IPAddressPool": "metallb.io/v1beta1",
+		"PodDisruptionBudget": "policy/v1",
+		"CSIDriver":           "storage.k8s.io/v1", "PriorityClass": "scheduling.k8s.io/v1", "IPAddressPool": "metallb.io/v1beta1",
 	}
 	prod = client.ObjectKey{Namespace: "site", Name: "prod"}
 )

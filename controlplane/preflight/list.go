@@ -27,6 +27,7 @@ const (
 	kindProfiles      kind = "StorageProfiles"
 	kindDrivers       kind = "CSIDrivers"
 	kindPVs           kind = "PersistentVolumes"
+	kindBudgets       kind = "PodDisruptionBudgets"
 	kindPods          kind = "Pods"
 	kindVMs           kind = "VirtualMachines"
 	kindPVCs          kind = "PersistentVolumeClaims"

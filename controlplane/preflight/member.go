@@ -25,7 +25,8 @@ func (f *Facts) existingVM(name string) *kubevirtv1.VirtualMachine {
 func (f *Facts) checkMembers() Report {
 	names := vmpolicy.Unadopted(f.plane, f.vms)
 	if len(names) == 0 {
-		return reportFrom(f.request().CheckNames(f.namesakes)).orPassed("Nothing else has the names of the control plane, its members or their disks.")
+		r := append(f.reportUnread(kindBudgets), reportFrom(f.request().CheckNames(f.namesakes, f.budgets))...)
+		return r.orPassed("No VM, disk or PodDisruptionBudget is in the way of the members.")
 	}
 	return Report{Failed.Because("An unmanaged control plane has this name, so the controller creates nothing. Its VMs: %s.", joinTruncated(names)).
 		WithFix(fmt.Sprintf("use another name, or run: kubevirt-redfish adopt -n %s %s %s", f.plane.Namespace, f.plane.Name, strings.Join(names, " ")))}

@@ -2,20 +2,30 @@ package creation
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // IsManaged reports whether an object has the labels that the controller gives to what it creates for the control plane.
 func IsManaged(plane *v1alpha1.VirtualizedControlPlane, o metav1.Object) bool {
 	labels := o.GetLabels()
 	return labels[markers.ManagedBy] == markers.Product && labels[markers.Cluster] == plane.Name
+}
+
+// IsForeign reports whether the controller leaves an object alone, although it needs that name. It takes back one that
+// has lost only its labels or only its owner.
+func IsForeign(plane *v1alpha1.VirtualizedControlPlane, o metav1.Object) bool {
+	return !IsManaged(plane, o) && !metav1.IsControlledBy(o, plane)
 }
 
 // IsAdoptedVolume reports whether spec.members gives the member that claim.
@@ -26,33 +36,70 @@ func IsAdoptedVolume(plane *v1alpha1.VirtualizedControlPlane, memberName, claimN
 	})
 }
 
-// CheckNames returns a result for each new member whose name, or whose disk's name, belongs to something else. The controller
-// takes no such object over, because an installer would wipe it. unlabelled are the namespace's VMs that are not in Existing.
-func (r *Request) CheckNames(unlabelled []kubevirtv1.VirtualMachine) (all Results) {
-	const taken = "%s %s already exists and does not belong to this control plane"
+// CheckNames returns a result for the objects that already have a name that the control plane needs. unlabelled are the
+// namespace's VMs that are not in Existing, and budgets are its PodDisruptionBudgets.
+func (r *Request) CheckNames(unlabelled []kubevirtv1.VirtualMachine, budgets []policyv1.PodDisruptionBudget) (all Results) {
+	for i := range budgets {
+		if budgets[i].Name == r.Plane.Name && IsForeign(r.Plane, &budgets[i]) {
+			all = append(all, nameTaken("PodDisruptionBudget", r.Plane.Name).withFix(fixName))
+		}
+	}
+	var absent []string
 	for _, vm := range r.Desired {
-		if r.findExisting(vm.Name) != nil {
-			continue
+		i := slices.IndexFunc(unlabelled, func(other kubevirtv1.VirtualMachine) bool { return other.Name == vm.Name })
+		if i >= 0 && IsForeign(r.Plane, &unlabelled[i]) {
+			all = append(all, nameTaken("VirtualMachine", vm.Name).withFix(fixName+", or make it from the existing VMs with kubevirt-redfish adopt"))
 		}
-		if i := slices.IndexFunc(unlabelled, func(other kubevirtv1.VirtualMachine) bool { return other.Name == vm.Name }); i >= 0 {
-			if !metav1.IsControlledBy(&unlabelled[i], r.Plane) { // the controller gives its own VM the label back
-				all = append(all, Fatal.because(taken, "VirtualMachine", vm.Name).
-					withFix("give the control plane another name, or make it from the existing VMs with kubevirt-redfish adopt"))
-			}
-			continue
+		if i < 0 && r.findExisting(vm.Name) == nil {
+			absent = append(absent, vm.Name)
 		}
-		for _, disk := range DataVolumes(r.Plane, vm) {
-			if claim := r.findClaim(disk.Name); claim != nil && r.isForeign(vm.Name, claim) {
-				all = append(all, Fatal.because(taken, "PersistentVolumeClaim", claim.Name).
-					withFix("give the control plane another name, or delete the claim if nothing needs its data"))
+	}
+	return append(all, r.checkDisksOf(absent)...)
+}
+
+const fixName = "give the control plane another name"
+
+func nameTaken(kind, name string) Result {
+	return Fatal.because("%s %s already exists and does not belong to this control plane", kind, name)
+}
+
+// checkDisksOf takes members without a VM. They get none on a foreign claim, and only with a confirmation on one that an
+// earlier control plane has left.
+func (r *Request) checkDisksOf(absent []string) (all Results) {
+	claims := map[string]*corev1.PersistentVolumeClaim{}
+	for i := range r.Claims {
+		claims[r.Claims[i].Name] = &r.Claims[i]
+	}
+	var held, heldClaims []string
+	for _, name := range absent {
+		evidence := member.Assess(&member.Objects{Name: name, Plane: r.Plane, Claims: claims}, time.Time{}) // no disk becomes blank with time
+		if foreign := r.findForeignClaim(name, evidence); foreign != "" {
+			all = append(all, nameTaken("PersistentVolumeClaim", foreign).withFix(fixName+", or delete the claim if nothing needs its data"))
+		} else if evidence.Token != "" {
+			held = append(held, name)
+			for i := range evidence.Disks {
+				heldClaims = append(heldClaims, evidence.Disks[i].ClaimName)
 			}
 		}
 	}
-	return all
+	if held == nil {
+		return all
+	}
+	const listed = 6
+	return append(all, Fatal.because("the controller creates no VM for %s without a confirmation, because these disks may have been used before: %s",
+		text.Join(held, ", ", listed), text.Join(heldClaims, ", ", listed)).
+		withFix("to use them as they are, apply the spec and confirm it as the Progressing condition describes; "+
+			"for a new cluster, use another name, or delete their DataVolumes and PersistentVolumeClaims"))
 }
 
-// isForeign is false for a claim that is on its way out, and for one that shows any sign of being the member's.
-func (r *Request) isForeign(memberName string, claim *corev1.PersistentVolumeClaim) bool {
-	isOwn := IsManaged(r.Plane, claim) || claim.Annotations[member.RecordAnnotation] != "" || IsAdoptedVolume(r.Plane, memberName, claim.Name)
-	return !isOwn && claim.DeletionTimestamp == nil
+// findForeignClaim returns the name of a claim that exists although the controller has yet to create it, or "".
+func (r *Request) findForeignClaim(memberName string, evidence *member.Evidence) string {
+	for _, disk := range vmpolicy.DataVolumes(r.Plane, vmpolicy.IndexOf(r.Plane, memberName)) {
+		claim := r.findClaim(disk.Name)
+		isInTheWay := claim != nil && claim.DeletionTimestamp == nil && evidence.NeedsCreation(disk.Name)
+		if isInTheWay && !IsManaged(r.Plane, claim) && !IsAdoptedVolume(r.Plane, memberName, disk.Name) {
+			return disk.Name
+		}
+	}
+	return ""
 }

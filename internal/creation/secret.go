@@ -61,7 +61,7 @@ func (c *checker) checkUserDataOf(ctx context.Context, member, secretName string
 	if problem == "" {
 		return result, nil
 	}
-	return Missing.because("member %s cannot start: %s", member, problem).withFix("create the Secret with that member's user data, or correct " + secret.field), nil
+	return Missing.because("member %s cannot start: %s", member, problem).withFix("put that member's user data into the Secret, or correct " + secret.field), nil
 }
 
 // reportedUserDataProblem returns what the controller has found, for a user who may not read the Secret.

@@ -6,6 +6,8 @@
 // Read first: [Case], [Cases].
 package planted
 
+import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+
 // Base is the control plane that a case changes. Its member starts, although it finds nothing to boot.
 const Base = `
 apiVersion: kubevirt-redfish.io/v1alpha1
@@ -97,6 +99,16 @@ var Cases = map[string]Case{
 		Before: []string{"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: cp-0-root}, " +
 			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"},
 		Verdict: "Failed +members: PersistentVolumeClaim cp-0-root already exists", Cause: "PersistentVolumeClaim cp-0-root already exists",
+	},
+	"disk of an earlier control plane": {
+		Before: []string{"{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, metadata: {name: cp-0-root, " +
+			"labels: {" + markers.Cluster + ": cp, " + markers.ManagedBy + ": " + markers.Product + ", " + markers.Member + ": cp-0}}, " +
+			"spec: {source: {blank: {}}, storage: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}"},
+		Verdict: "Failed +members: .* no VM for cp-0 without a confirmation", Cause: "ConfirmationRequired",
+	},
+	"PodDisruptionBudget with the control plane's name": {
+		Before:  []string{"{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cp}, spec: {minAvailable: 1}}"},
+		Verdict: "Failed +members: PodDisruptionBudget cp already exists", Cause: "PodDisruptionBudget cp already exists",
 	},
 
 	"quota without room for a second claim": {
