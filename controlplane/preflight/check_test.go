@@ -256,7 +256,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"VM beyond the replicas":      {objects{"VirtualMachine site/prod-4": ""}, Passed, ""},
 			"member without its label":    {objects{planeKey: "metadata: {uid: a}", "VirtualMachine site/prod-1": "metadata: {ownerReferences: [{uid: a, controller: true}]}"}, Passed, ""},
 			"foreign claim":               {objects{"PersistentVolumeClaim site/prod-2-root": ""}, Failed, "PersistentVolumeClaim prod-2-root already exists"},
-			"retained claim":              {objects{"PersistentVolumeClaim site/prod-2-root": "metadata: {labels: {" + managed + "}}"}, Failed, "no VM for prod-2 without a confirmation"},
+			"retained claim":              {objects{"PersistentVolumeClaim site/prod-2-root": "metadata: {labels: {" + member + "}}"}, Failed, "no VM for prod-2 without a confirmation"},
 			"claim that awaits its VM":    {importing("1Ti").and(objects{planeKey: "metadata: {uid: plane}"}), Passed, ""},
 			"foreign PDB":                 {objects{"PodDisruptionBudget site/prod": ""}, Failed, "PodDisruptionBudget prod already exists"},
 			"own PDB":                     {objects{"PodDisruptionBudget site/prod": "metadata: {labels: {" + managed + "}}"}, Passed, ""},

@@ -96,8 +96,12 @@ func (r *Request) checkDisksOf(absent []string) (all Results) {
 func (r *Request) findForeignClaim(memberName string, evidence *member.Evidence) string {
 	for _, disk := range vmpolicy.DataVolumes(r.Plane, vmpolicy.IndexOf(r.Plane, memberName)) {
 		claim := r.findClaim(disk.Name)
-		isInTheWay := claim != nil && claim.DeletionTimestamp == nil && evidence.NeedsCreation(disk.Name)
-		if isInTheWay && !IsManaged(r.Plane, claim) && !IsAdoptedVolume(r.Plane, memberName, disk.Name) {
+		if claim == nil || claim.DeletionTimestamp != nil || !evidence.NeedsCreation(disk.Name) {
+			continue
+		}
+		// CDI copies a DataVolume's labels to the claim, but overwrites the one that says who manages it.
+		isOwn := claim.Labels[markers.Cluster] == r.Plane.Name || IsAdoptedVolume(r.Plane, memberName, disk.Name)
+		if !isOwn {
 			return disk.Name
 		}
 	}
