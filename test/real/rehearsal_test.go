@@ -2,6 +2,7 @@ package real
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -28,9 +29,11 @@ func TestRehearsalPassesAndLeavesNothing(t *testing.T) {
 			c := newClusterWithTrustedAddress(t, disabled)
 			ca := kubectl(t, "-n", c.caNamespace, "get", "configmap", "ca", "-o", `jsonpath={.data.ca\.crt}`)
 			manifest := fmt.Sprintf(rehearsedManifest, c.bmc)
+			// On a fast machine the lab's installer reboots before the server counts it as started. This image keeps running.
+			iso := strings.TrimSuffix(c.httpsISO, "installer.iso") + "system.iso"
 			start := time.Now()
 			report := shell.Run(t, "kubevirt-redfish", "preflight", "-n", c.namespace, "-f", harness.File(t, manifest),
-				"--rehearse", "--iso", c.httpsISO, "--ca-file", harness.File(t, ca), "--rehearsal-timeout", timeout.String())
+				"--rehearse", "--iso", iso, "--ca-file", harness.File(t, ca), "--rehearsal-timeout", timeout.String())
 			t.Logf("preflight took %s:\n%s", time.Since(start).Round(time.Second), report)
 			require.Regexp(t, `(?:Passed +rehearsal-.*\n?){8}`, report)
 			require.Empty(t, kubectl(t, "-n", c.namespace, "get", "vcp,vm,vmi,datavolumes,pvc,pods,secrets,pdb", "-o", "name"))

@@ -174,8 +174,10 @@ func (r *rehearsal) powerOn(ctx context.Context) (preflight.Result, error) {
 func (r *rehearsal) awaitFirmware(ctx context.Context) (preflight.Result, error) {
 	const recordDelay = 10 * time.Second
 	start := time.Now()
+	var wasPending bool
 	last, err := r.awaitSystem(ctx, func(s *system) (string, error) {
 		state, elapsed := s.Oem.KubeVirt.ImageBoot.State, time.Since(start)
+		wasPending = wasPending || state == risk.ImagePending
 		if state == "" && elapsed < recordDelay || state == risk.ImagePending && elapsed < firmwareDelay {
 			return "The firmware has said nothing yet.", nil
 		}
@@ -184,18 +186,25 @@ func (r *rehearsal) awaitFirmware(ctx context.Context) (preflight.Result, error)
 	if err != nil {
 		return preflight.Result{}, err
 	}
-	switch boot := last.Oem.KubeVirt.ImageBoot; boot.State {
-	case risk.ImageStarted:
-		r.hasSeenFirmware = true
-		return preflight.Passed.Because("The firmware started the ISO."), nil
-	case risk.ImagePassedOver:
-		r.hasSeenFirmware = true
-		return preflight.Failed.Because("%s", boot.Message).WithFix("use an ISO that fits spec.firmware and spec.architecture"), nil
-	case risk.ImagePending:
-		return preflight.NotChecked.Because("The serial console log has shown no boot in %s.", firmwareDelay).
-			WithFix("boot the ISO on a VM of your own, and watch its screen"), nil
+	boot := last.Oem.KubeVirt.ImageBoot
+	r.hasSeenFirmware = boot.State == risk.ImageStarted || boot.State == risk.ImagePassedOver
+	return firmwareResult(boot, wasPending), nil
+}
+
+// firmwareResult takes the last state. wasPending is true if the server has followed the log at any time.
+func firmwareResult(boot risk.ImageBoot, wasPending bool) preflight.Result {
+	const fixWatch = "boot the ISO on a VM of your own, and watch its screen"
+	switch {
+	case boot.State == risk.ImageStarted:
+		return preflight.Passed.Because("The firmware started the ISO.")
+	case boot.State == risk.ImagePassedOver:
+		return preflight.Failed.Because("%s", boot.Message).WithFix("use an ISO that fits spec.firmware and spec.architecture")
+	case boot.State == risk.ImagePending:
+		return preflight.NotChecked.Because("The serial console log has shown no boot in %s.", firmwareDelay).WithFix(fixWatch)
+	case wasPending:
+		return preflight.NotChecked.Because("The VM rebooted or stopped before the server could tell whether the ISO had started.").WithFix(fixWatch)
 	default:
-		return preflight.NotChecked.Because("The server cannot read the VM's serial console log.").WithFix(fixSerialLog), nil
+		return preflight.NotChecked.Because("The server cannot read the VM's serial console log.").WithFix(fixSerialLog)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -50,6 +51,11 @@ spec:
         cpu: {model: Skylake-Server}
         devices: {logSerialConsole: true, disks: [{name: shared, serial: theirs}], hostDevices: [{name: card, deviceName: theirs}]}
 `
+
+func TestAnISOThatRebootsAtOnceIsNotBlamedOnTheLog(t *testing.T) {
+	require.Regexp(t, "NotChecked .*rebooted or stopped", firmwareResult(risk.ImageBoot{}, true))
+	require.Regexp(t, "NotChecked .*cannot read", firmwareResult(risk.ImageBoot{}, false))
+}
 
 func TestRehearsalIsLikeAMemberButSharesNothingWithOne(t *testing.T) {
 	var original v1alpha1.VirtualizedControlPlane
