@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"regexp"
 	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -39,17 +39,17 @@ func (s *server) printBanner(ctx context.Context, e *endpoint, h *hostingCluster
 		fmt.Fprintf(&b, "  %s ui\n", program())
 	}
 	if s.options.KubeconfigOut != "" {
-		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(s.options.KubeconfigOut))
+		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", text.ShellWord(s.options.KubeconfigOut))
 	}
 	_, _ = fmt.Fprintln(s.Out, b.String())
 }
 
 // program returns the name by which the user has started this process.
-func program() string { return shellQuote(os.Args[0]) }
+func program() string { return text.ShellWord(os.Args[0]) }
 
 // writeCommands uses no kubeconfig, so that the commands cannot reach a real cluster.
 func (s *server) writeCommands(b *strings.Builder, url, iso string) {
-	fmt.Fprintf(b, "\nIn a second terminal, in this directory:\n\n  export %s=%s %s=true\n", cmdutil.URLVariable, shellQuote(url), cmdutil.InsecureVariable)
+	fmt.Fprintf(b, "\nIn a second terminal, in this directory:\n\n  export %s=%s %s=true\n", cmdutil.URLVariable, text.ShellWord(url), cmdutil.InsecureVariable)
 	fmt.Fprintf(b, "  export %s=admin", cmdutil.UsernameVariable)
 	if password, _ := s.bannerLogin(); s.canExportPassword() { // otherwise the commands prompt for it
 		fmt.Fprintf(b, ` %s="%s"`, cmdutil.PasswordVariable, password)
@@ -72,22 +72,10 @@ func (s *server) bannerLogin() (password, user string) {
 		if !s.password.verbatim {
 			return "the text in " + path, "admin" // curl prompts for it
 		}
-		password = "$(cat '" + escapeQuotes(path) + "')"
+		password = "$(cat " + text.ShellQuoted(path) + ")"
 	}
 	return password, `"admin:` + password + `"`
 }
-
-var plainWord = regexp.MustCompile(`^[\w./:-]+$`)
-
-// shellQuote returns text as one word of a POSIX shell.
-func shellQuote(text string) string {
-	if plainWord.MatchString(text) {
-		return text
-	}
-	return "'" + escapeQuotes(text) + "'"
-}
-
-func escapeQuotes(text string) string { return strings.ReplaceAll(text, "'", `'\''`) }
 
 func writeSystems(b *strings.Builder, url string, names []string) {
 	for i, name := range names {

@@ -35,9 +35,3 @@ func TestPasswordFileAndItsExampleAgree(t *testing.T) {
 		require.Contains(t, log.String(), want.log)
 	}
 }
-
-func TestPathsInExamplesAreQuoted(t *testing.T) {
-	for path, want := range map[string]string{"./a/kube-config": "./a/kube-config", "my kc": "'my kc'", "it's;": `'it'\''s;'`} {
-		require.Equal(t, want, shellQuote(path))
-	}
-}

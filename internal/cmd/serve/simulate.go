@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/logging"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -51,7 +52,7 @@ func (p process) simulate(ctx context.Context, o simulateOptions) error {
 	}
 	_, _ = fmt.Fprintf(p.Out, "The simulated cluster serves at %s. ", cluster.URL())
 	if o.KubeconfigOut != "" {
-		_, _ = fmt.Fprintf(p.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", shellQuote(o.KubeconfigOut))
+		_, _ = fmt.Fprintf(p.Out, "Try:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", text.ShellWord(o.KubeconfigOut))
 	} else if kubeconfig, err := cluster.Kubeconfig(); err == nil {
 		_, _ = fmt.Fprintf(p.Out, "Its kubeconfig:\n\n%s\n", kubeconfig)
 	}

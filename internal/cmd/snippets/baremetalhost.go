@@ -1,20 +1,52 @@
 package snippets
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
-const bareMetalHostsPath = "baremetalhosts.yaml"
+const (
+	bareMetalHostsPath = "baremetalhosts.yaml"
+	bareMetalHostKind  = "BareMetalHost"
+)
 
-// bareMetalHostDocuments begins with a document that has only the header, so that each object follows a separator.
-func (s *snippet) bareMetalHostDocuments(header []string) []document {
-	documents := []document{{file: bareMetalHostsPath, header: append(header, s.caHeader()...)}}
-	documents = append(documents, s.bmcSecrets()...)
-	for _, h := range s.Hosts {
+// isLeftOut reports whether the host is a used VM that a pool's provider must not get. If it is registered already,
+// externallyProvisioned would take it out of the pool. If it is not, the provider would never choose it.
+func (s *snippet) isLeftOut(h *host) bool {
+	return s.For("capm3", "hosted") && h.Used && h.written == nil
+}
+
+// newHosts returns the hosts that get a BareMetalHost in this run.
+func (s *snippet) newHosts() []*host {
+	return slices.DeleteFunc(slices.Clone(s.Hosts), func(h *host) bool { return h.written != nil || s.isLeftOut(h) })
+}
+
+func (s *snippet) bareMetalHostDocuments() []document {
+	hosts := s.newHosts()
+	return slices.Concat([]document{s.bareMetalHostHeader()}, s.bmcSecrets(hosts), s.hostDocuments(hosts))
+}
+
+// bareMetalHostHeader is a document of its own, so that each object follows a separator.
+func (s *snippet) bareMetalHostHeader() document {
+	var header []string
+	switch s.Options.Kind {
+	case "capm3":
+		header = s.clusterAPIHeader()
+	case "hosted":
+		header = s.hostedHeader()
+	}
+	return document{header: append(header, s.caHeader()...)}
+}
+
+// hostDocuments returns each BareMetalHost, after the object with its static addresses.
+func (s *snippet) hostDocuments(hosts []*host) (documents []document) {
+	for _, h := range hosts {
 		if h.Static != nil && s.For("hosted") {
-			documents = append(documents, document{file: bareMetalHostsPath, body: s.nmStateConfig(h)})
+			documents = append(documents, document{body: s.nmStateConfig(h)})
 		} else if h.Static != nil {
-			documents = append(documents, document{file: bareMetalHostsPath, body: s.networkSecret(h)})
+			documents = append(documents, document{body: s.networkSecret(h)})
 		}
-		documents = append(documents, document{file: bareMetalHostsPath, body: s.bareMetalHost(h)})
+		documents = append(documents, document{body: s.bareMetalHost(h)})
 	}
 	return documents
 }
@@ -40,17 +72,16 @@ type bareMetalHostBMC struct {
 	Insecure        bool   `yaml:"disableCertificateVerification"`
 }
 
+func (s *snippet) bareMetalHostBMC(h *host) bareMetalHostBMC {
+	return bareMetalHostBMC{Address: quoted(h.BMCAddress), CredentialsName: quoted(h.credentialsName()), Insecure: s.Insecure}
+}
+
+// bareMetalHost is online even for a spare, because applying false again would stop the worker once it is claimed.
 func (s *snippet) bareMetalHost(h *host) manifest {
-	spec := bareMetalHostSpec{
-		Online: true,
-		Boot:   h.bootFields(),
-		BMC:    bareMetalHostBMC{Address: quoted(h.BMCAddress), CredentialsName: quoted(h.credentialsName()), Insecure: s.Insecure},
-	}
+	spec := bareMetalHostSpec{Online: true, Boot: h.bootFields(), BMC: s.bareMetalHostBMC(h)}
 	if h.Used {
 		spec.ExternallyProvisioned = true
 		spec.ProvisionedNote = "it may hold a cluster; prevents a restart and reprovisioning"
-	}
-	if h.Used || s.For("hosted") {
 		spec.AutomatedCleaningMode = "disabled"
 	}
 	if h.Architecture == "arm64" {
@@ -59,7 +90,7 @@ func (s *snippet) bareMetalHost(h *host) manifest {
 	if h.Static != nil && !s.For("hosted") {
 		spec.NetworkDataName = quoted(h.networkSecretName())
 	}
-	return manifest{APIVersion: "metal3.io/v1alpha1", Kind: "BareMetalHost", Metadata: s.bareMetalHostMetadata(h), Spec: spec}
+	return manifest{APIVersion: "metal3.io/v1alpha1", Kind: bareMetalHostKind, Metadata: s.bareMetalHostMetadata(h), Spec: spec}
 }
 
 type hostLabels struct {
@@ -74,20 +105,26 @@ type agentAnnotations struct {
 	Role     role   `yaml:"bmac.agent-install.openshift.io/role,omitempty"`
 }
 
-func (s *snippet) bareMetalHostMetadata(h *host) metadata {
-	meta := s.metadata(h.Name)
+func (s *snippet) hostLabels(h *host) hostLabels {
 	labels := hostLabels{Cluster: quoted(s.Name)}
 	if h.Role == worker {
 		labels = hostLabels{Worker: quoted(s.Name)}
 	}
 	if s.For("hosted") {
 		labels.InfraEnv = quoted(s.InfraEnv)
+	}
+	return labels
+}
+
+func (s *snippet) bareMetalHostMetadata(h *host) metadata {
+	meta := s.metadata(h.Name)
+	meta.Labels = s.hostLabels(h)
+	if s.For("hosted") {
 		annotations := agentAnnotations{Inspect: "disabled", Hostname: quoted(h.Name)}
 		if h.Role == worker {
 			annotations.Role = worker
 		}
 		meta.Annotations = annotations
 	}
-	meta.Labels = labels
 	return meta
 }

@@ -19,10 +19,14 @@ func (h *host) credentials() credentials {
 
 func (h *host) credentialsName() string { return h.Name + "-bmc-secret" }
 
-// bmcSecrets returns copies of the hosts' Secrets, because Metal3 deletes each with its BareMetalHost.
-func (s *snippet) bmcSecrets() (documents []document) {
-	for _, h := range s.Hosts {
-		documents = append(documents, document{file: secretsPath, body: newSecret(s.metadata(h.credentialsName()), h.credentials())})
+// bmcSecret returns a copy of the VM's Secret, because Metal3 deletes it with the BareMetalHost.
+func (s *snippet) bmcSecret(h *host) manifest {
+	return newSecret(s.metadata(h.credentialsName()), h.credentials())
+}
+
+func (s *snippet) bmcSecrets(hosts []*host) (documents []document) {
+	for _, h := range hosts {
+		documents = append(documents, document{file: secretsPath, body: s.bmcSecret(h)})
 	}
 	return documents
 }

@@ -13,7 +13,10 @@ func (s *snippet) clusterAPIHeader() (lines []string) {
 	if len(s.Workers) > 0 {
 		lines = append(lines,
 			"In spec.template.spec of the workers' Metal3MachineTemplate:",
-			fmt.Sprintf("  hostSelector: {matchLabels: {vcp-worker: %q}}", s.Name))
+			fmt.Sprintf("  hostSelector: {matchLabels: {vcp-worker: %q}}", s.Name),
+			"In spec of the MachineDeployment, so that an upgrade needs no spare host (in v1beta1, rollout.strategy is strategy):",
+			"  rollout:",
+			"    strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}")
 	}
 	return lines
 }

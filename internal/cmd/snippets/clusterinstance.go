@@ -15,7 +15,7 @@ func (s *snippet) ztpDocuments() []document {
 	if !s.NewCluster() {
 		header = append(header, "Add these to spec.nodes of the ClusterInstance, and apply the Secrets.")
 		nodes := document{header: header, body: map[string][]clusterNode{"nodes": s.clusterNodes()}}
-		return append([]document{nodes}, s.bmcSecrets()...)
+		return append([]document{nodes}, s.bmcSecrets(s.Hosts)...)
 	}
 	documents := []document{{file: clusterInstancePath, header: header, body: s.clusterInstance()}}
 	if device := s.EtcdDevice(); device != "" {
@@ -27,7 +27,7 @@ func (s *snippet) ztpDocuments() []document {
 		secret.Type = string(corev1.SecretTypeDockerConfigJson)
 		documents = append(documents, document{file: secretsPath, body: secret})
 	}
-	return append(documents, s.bmcSecrets()...)
+	return append(documents, s.bmcSecrets(s.Hosts)...)
 }
 
 func (s *snippet) etcdConfigMapName() string { return s.ClusterName + "-etcd-disk" }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -33,7 +34,15 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:   "snippets " + strings.Join(text.Strings(Kinds()), "|") + " [NAME] [--selector LABELS]",
 		Short: "Print installer configuration for a control plane's members and for worker VMs",
 		Long: "Prints the members of the VirtualizedControlPlane NAME, the worker VMs that match --selector, or both, as installer YAML, " +
-			"including BMC passwords. It changes nothing in the cluster.",
+			"including BMC passwords. It changes nothing in the cluster.\n\n" +
+			"The first argument says who reads the output:\n" +
+			"  abi            OpenShift's Agent-based Installer\n" +
+			"  ipi            OpenShift's installer for installer-provisioned infrastructure\n" +
+			"  ztp            an OpenShift hub cluster, for zero-touch provisioning\n" +
+			"  baremetalhost  Metal3\n" +
+			"  capm3          Cluster API's Metal3 provider, as with Kamaji or k0smotron\n" +
+			"  hosted         HyperShift's Agent provider\n\n" +
+			"capm3 and hosted leave out VMs whose disks may contain data, so you can run them again to add workers to a pool.",
 		Example: cmdutil.Example("snippets abi prod -n cp1 --dir prod --pull-secret pull-secret.json --ssh-key id_ed25519.pub",
 			"snippets ztp prod -n cp1 --secrets-only", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com"),
 		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
@@ -69,7 +78,7 @@ func (f *snippetFlags) addTo(cmd *cobra.Command) {
 	cmdutil.AddServerNamespaceFlag(cmd, &f.serverNamespace)
 	flags := cmd.Flags()
 	flags.StringVarP(&f.selector, "selector", "l", "", "`LABELS` of exposed VMs to print as workers, such as role=worker")
-	flags.StringVar(&f.dir, "dir", "", "write the installer's files to this `DIRECTORY` instead of printing them; edited files are never replaced")
+	flags.StringVar(&f.dir, "dir", "", "write the installer's files to this `DIRECTORY` instead of printing them; edits and BareMetalHosts are never replaced")
 	flags.StringVar(&f.pullSecretFile, "pull-secret", "", "`FILE` with the new cluster's pull secret, for abi, ipi and ztp")
 	flags.StringVar(&f.sshKeyFile, "ssh-key", "", "`FILE` with SSH public keys for the new cluster's nodes, for abi, ipi and ztp")
 	flags.StringVar(&f.ImageSet, "image-set", "", "`NAME` of the hub's ClusterImageSet, for ztp")
@@ -90,9 +99,13 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		return err
 	}
 	f.Warn = func(text string) { cmdutil.Warn(cmd, text) }
+	f.Command = f.commandLine(cmd)
 	s, err := plane.newSnippet(f.Options)
 	if err != nil {
 		return err
+	}
+	if err := s.findWrittenHosts(f.dir); err != nil {
+		return refuseDirectory(err)
 	}
 	s.askServer(ctx, finder, time.Now().Add(settleTime))
 	if err := ctx.Err(); err != nil {
@@ -105,9 +118,42 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	return s.writeDirectory(f.dir, func(change string) { _, _ = fmt.Fprintln(cmd.OutOrStdout(), text.Printable(change)) })
 }
 
+// commandLine returns the value of [Options].Command. No flag has a secret as its value.
+func (f *snippetFlags) commandLine(cmd *cobra.Command) string {
+	words := []string{cmdutil.Program, cmd.Name(), string(f.Kind)}
+	if f.name != "" {
+		words = append(words, text.ShellWord(f.name))
+	}
+	cmd.Flags().Visit(func(flag *pflag.Flag) {
+		if flag.Name != "member" && flag.Name != "reinstall" {
+			words = append(words, flagWords(flag)...)
+		}
+	})
+	return strings.Join(words, " ")
+}
+
+func flagWords(flag *pflag.Flag) (words []string) {
+	values := []string{flag.Value.String()}
+	if list, ok := flag.Value.(pflag.SliceValue); ok {
+		values = list.GetSlice()
+	}
+	for _, value := range values {
+		switch flag.NoOptDefVal {
+		case "": // it takes a value
+			words = append(words, "--"+flag.Name, text.ShellWord(value))
+		case value:
+			words = append(words, "--"+flag.Name)
+		default:
+			words = append(words, "--"+flag.Name+"="+text.ShellWord(value))
+		}
+	}
+	return words
+}
+
 func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err error) {
 	kinds, hasSelector := text.Strings(Kinds()), cmd.Flags().Changed("selector")
 	if len(args) > 0 && args[0] == "agent" { // its released name, which suggests the Agent-based Installer
+		cmdutil.Warn(cmd, "agent means hosted, for the workers of a HyperShift cluster; for the Agent-based Installer, use abi")
 		args = append([]string{"hosted"}, args[1:]...)
 	}
 	if len(args) == 2 {

@@ -1,7 +1,6 @@
 package snippets
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -14,8 +13,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
-// maxFileBytes is far above the size of any snippet.
-const maxFileBytes = 16 << 20
+// fileLimits are far above the size of any snippet.
+var fileLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
+
+// writtenPrefix begins every file.
+const writtenPrefix = "# Written by kubevirt-redfish snippets"
 
 // file is all documents of one name.
 type file struct {
@@ -42,6 +44,9 @@ func (s *snippet) files() (files []file, err error) {
 // writeDirectory writes the snippet as files that only the user can read, and reports each change. It changes nothing if
 // it would have to replace a file that it did not write, or that has been edited since.
 func (s *snippet) writeDirectory(dir string, report func(change string)) error {
+	if s.PrintsBareMetalHosts() {
+		return s.addToDirectory(dir, report)
+	}
 	files, err := s.files()
 	if err != nil {
 		return err
@@ -49,8 +54,8 @@ func (s *snippet) writeDirectory(dir string, report func(change string)) error {
 	contents := map[string]string{}
 	for _, f := range files {
 		path := filepath.Join(dir, f.name)
-		if err := checkReplaceable(path); err != nil {
-			return fmt.Errorf("--dir: %w; nothing was written", err)
+		if _, err := readGenerated(path); err != nil {
+			return refuseDirectory(err)
 		}
 		if contents[f.name], err = encodeDocuments(f.documents); err != nil {
 			return err
@@ -79,7 +84,10 @@ func (s *snippet) checkInstallationDirectory(dir string, written map[string]stri
 	}
 	for _, name := range []string{etcdMachineConfigPath, bmcCAPath} {
 		path := filepath.Join(dir, name)
-		if _, isCurrent := written[name]; isCurrent || !isGenerated(path) {
+		if _, isCurrent := written[name]; isCurrent {
+			continue
+		}
+		if body, _ := readGenerated(path); body == "" { // it is absent, or the user's
 			continue
 		}
 		if err := os.Remove(path); err != nil {
@@ -90,33 +98,31 @@ func (s *snippet) checkInstallationDirectory(dir string, written map[string]stri
 	return nil
 }
 
-func checkReplaceable(path string) error {
-	_, err := os.Lstat(path)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil
-	case err != nil:
-		return err
-	case !isGenerated(path):
-		return fmt.Errorf("%s has been edited, or was not written by snippets; move it away, or choose another directory", path)
-	default:
-		return nil
+func refuseDirectory(cause error) error { return fmt.Errorf("--dir: %w; nothing was written", cause) }
+
+// readGenerated returns what follows the checksum, or "" if there is no such file. It fails unless path is a regular file
+// that is exactly as [snippet.writeDirectory] has left it.
+func readGenerated(path string) (body string, err error) {
+	info, err := os.Lstat(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", nil
 	}
+	if err != nil {
+		return "", err
+	}
+	if info.Mode().IsRegular() {
+		content, err := inputfile.ReadFile(path, fileLimits.Bytes)
+		_, body, _ = strings.Cut(string(content), "\n")
+		if err == nil && string(content) == checksumLine(body)+body {
+			return body, nil
+		}
+	}
+	return "", fmt.Errorf("%s has been edited, or was not written by snippets; move it away, or choose another directory", path)
 }
 
-// isGenerated reports whether path is a regular file that is exactly as [snippet.writeDirectory] has left it.
-func isGenerated(path string) bool {
-	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() {
-		return false
-	}
-	content, err := inputfile.ReadFile(path, maxFileBytes)
-	_, body, _ := bytes.Cut(content, []byte("\n"))
-	return err == nil && string(content) == checksumLine(string(body))+string(body)
-}
-
-// checksumLine begins each file. Later releases must recognize it, or they would refuse to update the file.
+// checksumLine begins each file that may be replaced. Later releases must recognize it, or they would refuse to update the file.
 func checksumLine(body string) string {
-	return fmt.Sprintf("# Written by kubevirt-redfish snippets, which replaces this file only if it is unedited: %x\n", sha256.Sum256([]byte(body)))
+	return fmt.Sprintf("%s, which replaces this file only if it is unedited: %x\n", writtenPrefix, sha256.Sum256([]byte(body)))
 }
 
 // writePrivate renames a complete file into place, so that the passwords are never in one that others can read.

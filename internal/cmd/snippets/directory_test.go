@@ -22,7 +22,9 @@ func complete(kind Kind) Options {
 func (d *fixture) writeTo(t *testing.T, dir string, o Options) (warnings string, err error) {
 	t.Helper()
 	o.Warn = func(text string) { warnings += text + "\n" }
-	err = d.newSnippet(t, o).writeDirectory(dir, func(string) {})
+	s := d.newSnippet(t, o)
+	require.NoError(t, s.findWrittenHosts(dir))
+	err = s.writeDirectory(dir, func(string) {})
 	return warnings, err
 }
 

@@ -40,6 +40,8 @@ type host struct {
 	Static *staticConfig
 
 	spec *kubevirtv1.VirtualMachineInstanceSpec
+	// written is its BareMetalHost in the directory of --dir, or nil.
+	written *writtenHost
 	// bmcProblem is why the server refuses the host's BMC, or "".
 	bmcProblem string
 }

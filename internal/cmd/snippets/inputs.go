@@ -77,7 +77,8 @@ func parsePullSecret(text string) (string, error) {
 	return string(line), err
 }
 
-// parseSSHKeys returns the public keys of a file like authorized_keys, one per line.
+// parseSSHKeys returns the public keys of a file like authorized_keys, one per line. It drops their comments, because a
+// ZTP hub puts the text into YAML without escaping it, and a comment from Windows has a backslash.
 func parseSSHKeys(text string) (string, error) {
 	if strings.Contains(text, "PRIVATE KEY") || strings.Contains(text, "PuTTY-User-Key-File") {
 		return "", errors.New("holds a private key; name the public one, which usually ends in .pub")
@@ -90,11 +91,11 @@ func parseSSHKeys(text string) (string, error) {
 		if line = strings.TrimSpace(line); line == "" || strings.HasPrefix(line, "#") {
 			continue
 		}
-		key, comment, options, _, err := ssh.ParseAuthorizedKey([]byte(line))
+		key, _, options, _, err := ssh.ParseAuthorizedKey([]byte(line))
 		if err != nil || len(options) > 0 { // any text before a key would count as its options
 			return "", fmt.Errorf("has no public key in line %d; it must look like: ssh-ed25519 AAAA... COMMENT", i+1)
 		}
-		keys = append(keys, strings.TrimSpace(strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key)))+" "+comment))
+		keys = append(keys, strings.TrimSpace(string(ssh.MarshalAuthorizedKey(key))))
 	}
 	if len(keys) == 0 {
 		return "", errors.New("has only comments")

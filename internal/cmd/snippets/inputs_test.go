@@ -54,14 +54,40 @@ func TestMalformedPullSecretIsRefusedWithItsCauseAndWithoutItsContent(t *testing
 func TestSSHKeysAreTheSameHoweverTheyWereSaved(t *testing.T) {
 	bare := strings.TrimSuffix(publicKey, " user@example.com")
 	for text, want := range map[string]string{
-		publicKey + "\n":                                publicKey,
+		publicKey + "\n":                                bare,
+		bare + ` corp\jdoe@LAPTOP`:                      bare,
 		"\ufeff  " + bare + " \r\n":                     bare,
-		"# team\r\n" + publicKey + "\r\n\r\n" + bare:    publicKey + "\n" + bare,
-		strings.ReplaceAll(publicKey, " ", "\t") + "\r": publicKey,
+		"# team\r\n" + publicKey + "\r\n\r\n" + bare:    bare + "\n" + bare,
+		strings.ReplaceAll(publicKey, " ", "\t") + "\r": bare,
 	} {
 		got, err := readText(t, text, parseSSHKeys)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
+	}
+}
+
+func TestSSHKeysThatAnAssistedInstallerLosesOrRefusesGetAWarning(t *testing.T) {
+	const hardwareKey = "sk-ssh-ed25519@openssh.com " +
+		"AAAAGnNrLXNzaC1lZDI1NTE5QG9wZW5zc2guY29tAAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4fAAAABHNzaDo="
+	for name, c := range map[string]struct {
+		kind       Kind
+		keys, want string
+	}{
+		"one key":              {"ztp", publicKey, ""},
+		"two keys for abi":     {"abi", publicKey + "\n" + publicKey, ""},
+		"two keys for ztp":     {"ztp", publicKey + "\n" + publicKey, "only the first key"},
+		"hardware key for abi": {"abi", publicKey + "\n" + hardwareKey, "refuses key 2 of --ssh-key, whose type is sk-ssh-ed25519@openssh.com"},
+		"hardware key for ztp": {"ztp", hardwareKey, "refuses key 1 of --ssh-key"},
+		"hardware key for ipi": {"ipi", hardwareKey, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			keys, err := readText(t, c.keys, parseSSHKeys)
+			require.NoError(t, err)
+			var warnings string
+			production(t).snippet(t, Options{Kind: c.kind, SSHKey: keys, Insecure: true, Warn: func(text string) { warnings += text }})
+			require.Contains(t, warnings, c.want)
+			require.Equal(t, c.want == "", warnings == "", warnings)
+		})
 	}
 }
 

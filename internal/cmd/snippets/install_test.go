@@ -126,14 +126,17 @@ func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 				d.snippet(t, Options{Kind: kind, Warn: func(text string) { warnings += text }})
 				require.Regexp(t, `overwrite the disks of prod-1, which may contain data \((the VM has been started|the controller has no record)`, warnings)
 			}
-			for _, kind := range []Kind{"baremetalhost", "capm3", "hosted"} {
-				d.Members = []string{"prod-1"}
+			for _, kind := range []Kind{"capm3", "hosted"} {
 				out := d.snippet(t, Options{Kind: kind})
-				require.Equal(t, "true", field(t, out, "spec.externallyProvisioned"))
-				require.Equal(t, "disabled", field(t, out, "spec.automatedCleaningMode"))
-				d.Members = []string{"prod-0"}
-				require.Empty(t, field(t, d.snippet(t, Options{Kind: kind}), "spec.externallyProvisioned"))
+				require.Contains(t, out, "prod-0")
+				require.NotContains(t, out, "prod-1")
 			}
+			d.Members = []string{"prod-1"}
+			out := d.snippet(t, Options{Kind: "baremetalhost"})
+			require.Equal(t, "true", field(t, out, "spec.externallyProvisioned"))
+			require.Equal(t, "disabled", field(t, out, "spec.automatedCleaningMode"))
+			d.Members = []string{"prod-0"}
+			require.Empty(t, field(t, d.snippet(t, Options{Kind: "baremetalhost"}), "spec.externallyProvisioned"))
 		})
 	}
 }

@@ -35,6 +35,8 @@ type Options struct {
 	PullSecret, SSHKey, ImageSet string
 	// SecretsOnly prints only the BMC Secrets, which can be applied again without changing a host.
 	SecretsOnly bool
+	// Command repeats this run in a shell, without --member and --reinstall.
+	Command string
 	// Warn is told why the printed configuration may not install.
 	Warn func(string)
 }
@@ -48,6 +50,8 @@ type snippet struct {
 	// Hosts lists the members, then the workers.
 	Hosts []*host
 
+	// hostFile is what --dir has from earlier runs.
+	hostFile hostFile
 	// caErr is why the server's certificate was not added to CAs, and bmcErr why not all BMCs were checked.
 	caErr, bmcErr error
 }
@@ -130,7 +134,7 @@ func (s *snippet) check() error {
 
 func (s *snippet) documents() []document {
 	if s.SecretsOnly {
-		return s.bmcSecrets()
+		return s.bmcSecrets(s.Hosts)
 	}
 	switch s.Options.Kind {
 	case "abi":
@@ -139,17 +143,16 @@ func (s *snippet) documents() []document {
 		return s.ipiDocuments()
 	case "ztp":
 		return s.ztpDocuments()
-	case "capm3":
-		return s.bareMetalHostDocuments(s.clusterAPIHeader())
-	case "hosted":
-		return s.bareMetalHostDocuments(s.hostedHeader())
 	default:
-		return s.bareMetalHostDocuments(nil)
+		return s.bareMetalHostDocuments()
 	}
 }
 
 // For reports whether one of the kinds is being rendered.
 func (s *snippet) For(kinds ...Kind) bool { return slices.Contains(kinds, s.Options.Kind) }
+
+// PrintsBareMetalHosts reports whether the kind registers the hosts with a Metal3 that runs already.
+func (s *snippet) PrintsBareMetalHosts() bool { return s.For("baremetalhost", "capm3", "hosted") }
 
 // NewCluster reports whether all members are selected. Otherwise the hosts are added to a cluster.
 func (s *snippet) NewCluster() bool {

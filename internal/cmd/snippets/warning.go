@@ -29,7 +29,8 @@ func (s *snippet) warn() {
 }
 
 func (s *snippet) installationWarnings() []string {
-	warnings := append(s.usedWarnings(), s.etcdWarning(), s.namespaceWarning())
+	warnings := slices.Concat(s.leftOutWarnings(), s.usedWarnings(), s.hostWarnings(s.writtenProblem))
+	warnings = append(warnings, s.etcdWarning(), s.namespaceWarning())
 	if s.HasBMC() {
 		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
 	}
@@ -57,7 +58,19 @@ func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string)
 	return warnings
 }
 
-// usedWarnings returns one warning for each reason. It names every host, however many there are.
+// leftOutWarnings returns a command for each host, so that a consent to erase one VM covers no other.
+func (s *snippet) leftOutWarnings() (warnings []string) {
+	const format = "left out %[1]s, because its disks may contain data (%[2]s). If it is registered already, keep its BareMetalHost. " +
+		"To register it and let Metal3 erase its disks, use: %[3]s --member %[1]s --reinstall"
+	for _, h := range s.Hosts {
+		if s.isLeftOut(h) {
+			warnings = append(warnings, fmt.Sprintf(format, h.Name, h.DataReason, s.Command))
+		}
+	}
+	return warnings
+}
+
+// usedWarnings returns one warning for each reason. It names every printed host, however many there are.
 func (s *snippet) usedWarnings() (warnings []string) {
 	if s.For("abi") {
 		return nil
@@ -67,7 +80,7 @@ func (s *snippet) usedWarnings() (warnings []string) {
 		format = "the installer will overwrite the disks of %s, which may contain data (%s); select others with --member"
 	}
 	names := map[record.DataReason][]string{}
-	for _, h := range s.Hosts {
+	for _, h := range s.newHosts() {
 		if h.Used {
 			names[h.DataReason] = append(names[h.DataReason], h.Name)
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 )
@@ -11,7 +12,7 @@ import (
 // clusterWarnings returns what OpenShift's installers refuse in a new cluster. The snippet is still printed, because
 // the user may edit it, or have templates or a release that accept it.
 func (s *snippet) clusterWarnings() []string {
-	warnings := []string{s.singleNodeWarning(), s.architectureWarning(), s.overlapWarning()}
+	warnings := append(s.sshKeyWarnings(), s.singleNodeWarning(), s.architectureWarning(), s.overlapWarning())
 	if s.Spec.Replicas == 1 && s.isAssisted() { // the platform none has no VIPs
 		return warnings
 	}
@@ -21,6 +22,26 @@ func (s *snippet) clusterWarnings() []string {
 		}
 	}
 	return append(warnings, s.vipWarning(), s.loadBalancerWarning())
+}
+
+// assistedKeyTypes are the SSH keys that assisted-service accepts.
+var assistedKeyTypes = []string{"ssh-ed25519", "ssh-rsa", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-dss"}
+
+func (s *snippet) sshKeyWarnings() (warnings []string) {
+	if s.SSHKey == "" || !s.isAssisted() {
+		return nil
+	}
+	keys := strings.Split(s.SSHKey, "\n")
+	for i, key := range keys {
+		if keyType, _, _ := strings.Cut(key, " "); !slices.Contains(assistedKeyTypes, keyType) {
+			warnings = append(warnings, fmt.Sprintf("this installer refuses key %d of --ssh-key, whose type is %s; use an ed25519, RSA or ECDSA key "+
+				"that is neither a hardware key nor a certificate", i+1, keyType))
+		}
+	}
+	if s.For("ztp") && len(keys) > 1 {
+		warnings = append(warnings, "only the first key of --ssh-key will work, because the hub's default templates join the keys into one line")
+	}
+	return warnings
 }
 
 // isAssisted reports whether assisted-service installs the cluster.

@@ -30,7 +30,7 @@ func TestWarningsNameWhatWouldNotInstall(t *testing.T) {
 		"other name":          {"ipi", func(s *setup) { s.CAs[0].DNSNames = []string{"localhost"} }, "not valid for bmc.example.com"},
 		"same name":           {"ipi", func(s *setup) { s.CAs[0].DNSNames = []string{"*.example.com"} }, ""},
 		"no field for the CA": {"capm3", func(*setup) {}, "give it to Ironic"},
-		"running":             {"hosted", func(s *setup) { s.CAs, s.Insecure, s.VMs[0].Status.Created = nil, true, true }, "prod-east-0 (the VM has been started before, or is a copy); use --reinstall"},
+		"running":             {"baremetalhost", func(s *setup) { s.CAs, s.Insecure, s.VMs[0].Status.Created = nil, true, true }, "prod-east-0 (the VM has been started before, or is a copy); use --reinstall"},
 		"reinstall":           {"ipi", func(s *setup) { s.Reinstall, s.VMs[0].Status.Created = true, true }, ""},
 		"etcd disks differ":   {"abi", func(s *setup) { s.VMs[2].Spec.Template.Spec.Domain.Devices.Disks[1].Serial = "" }, "etcd will use the root disk"},
 		"VIP outside":         {"abi", func(s *setup) { s.IngressVIPs[0] = "198.51.100.10" }, "198.51.100.10 is in no subnet"},

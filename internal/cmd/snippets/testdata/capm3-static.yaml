@@ -11,6 +11,9 @@
 #       - rmdir /var/lib/etcd/lost+found # kubeadm requires an empty directory
 # In spec.template.spec of the workers' Metal3MachineTemplate:
 #   hostSelector: {matchLabels: {vcp-worker: "prod"}}
+# In spec of the MachineDeployment, so that an upgrade needs no spare host (in v1beta1, rollout.strategy is strategy):
+#   rollout:
+#     strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}
 ---
 apiVersion: v1
 kind: Secret

@@ -23,8 +23,6 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-0"
 spec:
   online: true
-  externallyProvisioned: true # it may hold a cluster; prevents a restart and reprovisioning
-  automatedCleaningMode: disabled
   architecture: aarch64
   bootMACAddress: "02:00:ea:8a:cb:77"
   bootMode: UEFI

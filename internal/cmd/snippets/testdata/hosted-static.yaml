@@ -68,7 +68,6 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-0"
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:00:ea:8a:cb:77"
   bootMode: UEFI
   rootDeviceHints:
@@ -127,7 +126,6 @@ metadata:
     bmac.agent-install.openshift.io/role: worker
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:00:00:00:aa:00"
   bootMode: legacy
   rootDeviceHints:

@@ -34,7 +34,6 @@ metadata:
     bmac.agent-install.openshift.io/role: worker
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:00:00:00:aa:00"
   bootMode: legacy
   rootDeviceHints:
@@ -58,7 +57,6 @@ metadata:
     bmac.agent-install.openshift.io/role: worker
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:00:00:00:aa:01"
   bootMode: UEFISecureBoot
   rootDeviceHints:

@@ -43,7 +43,6 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-0"
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:00:ea:8a:cb:77"
   bootMode: UEFI
   rootDeviceHints:
@@ -66,7 +65,6 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-1"
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "02:49:24:b1:15:12"
   bootMode: UEFISecureBoot
   rootDeviceHints:
@@ -89,7 +87,6 @@ metadata:
     bmac.agent-install.openshift.io/hostname: "prod-2"
 spec:
   online: true
-  automatedCleaningMode: disabled
   bootMACAddress: "52:54:00:12:34:56"
   bootMode: legacy
   rootDeviceHints:
