@@ -387,6 +387,8 @@ func TestUnlabelledVMsAreIgnoredUnlessSelected(t *testing.T) {
 	selected := labels.NewSelector().Add(requirement(t, "none", selection.DoesNotExist))
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{Selector: selected}).ControlPlanes)
 	in.Machines[3].Namespace = "workers"
+	require.Equal(t, 1, vmpolicy.Audit(in, vmpolicy.Options{}).ControlPlanes, "its label says that it is a worker")
+	delete(in.Machines[3].Labels, "role")
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{}).ControlPlanes)
 }
 

@@ -14,7 +14,7 @@ import (
 
 // ClusterLabel names the target cluster on a VM and its template. VMs in a namespace that share a value form one
 // control plane. Unlabelled VMs form one too, since each target cluster should have its own namespace. Next to labelled
-// VMs they count as workers, unless a selector includes them.
+// VMs, or with the label role=worker, they count as workers, unless a selector includes them.
 const ClusterLabel = markers.Cluster
 
 type controlPlane struct {
@@ -65,7 +65,11 @@ func selectMembers(all []*member, selector labels.Selector) []*member {
 	for _, m := range all {
 		labelled[m.vm.Namespace] = labelled[m.vm.Namespace] || m.cluster() != ""
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool { return labelled[m.vm.Namespace] && m.cluster() == "" })
+	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool {
+		// The rules for members would harm a worker: it should live-migrate, and has no quorum to guard.
+		looksLikeWorker := labelled[m.vm.Namespace] || m.vm.Labels["role"] == "worker"
+		return looksLikeWorker && m.cluster() == ""
+	})
 }
 
 // cluster returns the ClusterLabel value, or "".

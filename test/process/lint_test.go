@@ -98,6 +98,17 @@ func TestLintOnTheSimulator(t *testing.T) {
 	require.Regexp(t, `^kubevirt-redfish: failed to list virtualmachines: .*refused\n$`, unreachable.err)
 }
 
+func TestLintGivesTheExamplePoolNoAdviceForMembers(t *testing.T) {
+	t.Parallel()
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	fleet, err := filepath.Abs("../../manifests/examples/worker-pool.yaml")
+	require.NoError(t, err)
+	simulator := harness.Product(t).Start(t, nil, "simulate", "--listen", harness.FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
+	waitForOutput(t, simulator.Out, "serves at")
+	const note = "kubevirt-redfish: nothing was checked: all VMs have the label role=worker, and the rules apply only to control planes\n"
+	require.Equal(t, lintResult{err: note}, runLint(t, kubeconfig, "--strict"))
+}
+
 // policyCluster simulates policyFleet and returns the kubeconfig of a user with these permissions; nil means all.
 func policyCluster(t *testing.T, permissions []sim.Permission) (cluster *sim.Server, kubeconfig string) {
 	t.Helper()

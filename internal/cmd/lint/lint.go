@@ -19,7 +19,7 @@ type Report struct {
 	vmpolicy.Report
 	// Warnings come from the advisory rules.
 	Warnings []vmpolicy.Finding `json:"warnings,omitempty"`
-	// Unchecked describes the skipped checks, one line per resource that could not be listed.
+	// Unchecked describes the skipped checks: one line per resource that could not be listed, or that there are only workers.
 	Unchecked []string `json:"unchecked,omitempty"`
 }
 
@@ -53,10 +53,18 @@ func Run(ctx context.Context, config *rest.Config, namespace string, options vmp
 		}
 	}
 	report.Report, report.Warnings = vmpolicy.Audit(&inventory, options), vmpolicy.Warnings(&inventory, options)
-	if report.Machines == 0 {
+	if report.Machines > 0 {
+		return &report, nil
+	}
+	if hasSelector(options) || len(inventory.Machines) == 0 {
 		return nil, noVMsError(namespace, options)
 	}
+	report.Unchecked = []string{"nothing was checked: all VMs have the label role=worker, and the rules apply only to control planes"}
 	return &report, nil
+}
+
+func hasSelector(options vmpolicy.Options) bool {
+	return options.Selector != nil && !options.Selector.Empty()
 }
 
 func noVMsError(namespace string, options vmpolicy.Options) error {
@@ -64,7 +72,7 @@ func noVMsError(namespace string, options vmpolicy.Options) error {
 	if namespace != "" {
 		scope = "in namespace " + namespace
 	}
-	if options.Selector == nil || options.Selector.Empty() {
+	if !hasSelector(options) {
 		return fmt.Errorf("no VirtualMachine found %s", scope)
 	}
 	return fmt.Errorf("no VirtualMachine matches %s %s", options.Selector, scope)
