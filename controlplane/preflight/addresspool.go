@@ -79,7 +79,7 @@ func (p addressPool) conflict(address string, wantsService bool) Report {
 	case wantsService && !p.autoAssign:
 		return nil
 	case wantsService:
-		result = Warning.Because("%s is in a MetalLB pool and no Service holds it, so any Service can get it.", address).
+		result = Warning.Because("%s is in a MetalLB pool and no Service holds it, so another Service may get it.", address).
 			WithFix("create the load balancer's Service with this address, or remove it from the IPAddressPool")
 	case p.autoAssign:
 		result = Failed.Because("%s is in a MetalLB pool, so any Service of the hosting cluster can get it.", address).WithFix(fix)

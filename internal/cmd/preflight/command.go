@@ -12,7 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 )
@@ -37,8 +39,12 @@ type preflightFlags struct {
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	o := preflightFlags{maxSize: resource.QuantityValue{Quantity: resource.MustParse("100Gi")}}
 	cmd := &cobra.Command{
-		Use: "preflight -f FILE", Short: "Check the hosting cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
-		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json"),
+		Use: "preflight -f FILE | --etcd-storage-class NAME", Short: "Check a cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
+		Long: "With -f, checks that the hosting cluster can run the VirtualizedControlPlane in the file.\n\n" +
+			"With --etcd-storage-class, checks a management cluster, where hosted control planes run as pods. It measures the latency of\n" +
+			"that class, and looks for LoadBalancer Services without an address. That needs neither KubeVirt nor an installation.",
+		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json",
+			"preflight -n clusters --etcd-storage-class nvme --etcd-members 6 --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d"),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if err := o.complete(cmd, factory); err != nil {
 				return cmdutil.UsageError(err)
@@ -46,6 +52,25 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			return nil
 		},
 	}
+	o.addTo(cmd)
+	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
+		Changes: func() bool { return o.Latency.Image != "" || o.Rehearsal.Enabled },
+		Namespace: func(connection *cmdutil.Connection) string {
+			if o.isForManagement() {
+				return connection.Namespace
+			}
+			return "" // the file may name another, which Admit's dry run covers
+		},
+		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
+			if o.isForManagement() {
+				return o.runManagement(ctx, cmd, connection)
+			}
+			return o.run(ctx, cmd, connection)
+		},
+	})
+}
+
+func (o *preflightFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&o.files, "filename", "f", nil, "`FILE` with one VirtualizedControlPlane, or with objects that it needs; can be repeated, and - is standard input")
 	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
@@ -56,32 +81,48 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	o.clientCertificate.AddTo(cmd)
 	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
 	flags.Var(&o.maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
-	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency on each candidate node with Jobs that run this `IMAGE` of "+cmdutil.Program)
+	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency with Jobs that run this `IMAGE` of "+cmdutil.Program)
 	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
 	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	flags.BoolVar(&o.Rehearsal.Enabled, "rehearse", false, "boot --iso on a temporary member through its BMC, as an installer would")
 	flags.DurationVar(&o.Rehearsal.Timeout, "rehearsal-timeout", 5*time.Minute, "`TIME` limit per step of the rehearsal")
-	return factory.WithCluster(cmd, cmdutil.ClusterCommand{
-		Changes:   func() bool { return o.Latency.Image != "" || o.Rehearsal.Enabled },
-		Namespace: func(*cmdutil.Connection) string { return "" }, // the file may name another, which Admit's dry run covers
-		Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
-			return o.run(ctx, cmd, connection)
-		},
-	})
+	flags.StringVar(&o.Management.StorageClass, "etcd-storage-class", "", "check a management cluster, whose hosted etcd will use the StorageClass with this `NAME`")
+	flags.IntVar(&o.Management.EtcdMembers, "etcd-members", 3, "`NUMBER` of etcd members in all hosted control planes; as many writers run at once")
+}
+
+func (o *preflightFlags) isForManagement() bool { return o.Management.StorageClass != "" }
+
+// planeFlags have no effect without a VirtualizedControlPlane.
+var planeFlags = []string{
+	"filename", "iso", "iso-max-size", "rehearse", "rehearsal-timeout", "latency-clusters", "latency-parallel",
+	"ca-file", "server-namespace", "client-cert", "client-key",
+}
+
+func (o *preflightFlags) validateManagement(cmd *cobra.Command) error {
+	if i := slices.IndexFunc(planeFlags, cmd.Flags().Changed); i >= 0 {
+		return fmt.Errorf("--%s applies to a VirtualizedControlPlane, and cannot be used with --etcd-storage-class", planeFlags[i])
+	}
+	switch {
+	case len(validation.IsDNS1123Subdomain(o.Management.StorageClass)) > 0:
+		return fmt.Errorf("--etcd-storage-class: %q must be the name of a StorageClass", o.Management.StorageClass)
+	case o.Latency.Image == "":
+		return errors.New("--etcd-storage-class needs --latency-image, the image of " + cmdutil.Program + " that the writers run")
+	case o.Management.EtcdMembers < 1 || o.Management.EtcdMembers > MaxEtcdMembers:
+		return fmt.Errorf("--etcd-members must be 1 to %d", MaxEtcdMembers)
+	case o.Latency.Timeout <= 0:
+		return errors.New("--latency-timeout must be positive")
+	}
+	return nil
 }
 
 // complete validates the flags and reads the files that they name.
 func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) error {
-	switch {
-	case o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters:
-		return fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
-	case o.Latency.Parallel < 0 || o.Latency.Timeout <= 0:
-		return errors.New("--latency-parallel and --latency-timeout must be positive")
-	case o.Rehearsal.Timeout <= 0:
-		return errors.New("--rehearsal-timeout must be positive")
-	case o.Rehearsal.Enabled && !cmdutil.IsHTTPURL(o.ISO):
-		return errors.New("--rehearse needs --iso with an http or https URL, without credentials, that the cluster can download")
+	if cmd.Flags().Changed("etcd-storage-class") {
+		return o.validateManagement(cmd)
+	}
+	if err := o.validatePlane(cmd); err != nil {
+		return err
 	}
 	o.Rehearsal.Progress = cmdutil.Progress(func(line string) { cmd.PrintErrln("rehearsal: " + line) })
 	certificates, err := o.clientCertificate.Load()
@@ -99,7 +140,37 @@ func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) e
 	return err
 }
 
-// run returns [cmdutil.Findings] if a check has failed.
+func (o *preflightFlags) validatePlane(cmd *cobra.Command) error {
+	switch {
+	case cmd.Flags().Changed("etcd-members"):
+		return errors.New("--etcd-members needs --etcd-storage-class; with --filename, use --latency-clusters")
+	case o.Latency.Clusters < 1 || o.Latency.Clusters > MaxClusters:
+		return fmt.Errorf("--latency-clusters must be 1 to %d", MaxClusters)
+	case o.Latency.Parallel < 0 || o.Latency.Timeout <= 0:
+		return errors.New("--latency-parallel and --latency-timeout must be positive")
+	case o.Rehearsal.Timeout <= 0:
+		return errors.New("--rehearsal-timeout must be positive")
+	case o.Rehearsal.Enabled && !cmdutil.IsHTTPURL(o.ISO):
+		return errors.New("--rehearse needs --iso with an http or https URL, without credentials, that the cluster can download")
+	}
+	return nil
+}
+
+func (o *preflightFlags) runManagement(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	prober := Prober{Options: o.Options, Client: c.Client}
+	report, err := prober.RunManagement(ctx, c.Namespace)
+	if err != nil {
+		return err
+	}
+	return o.writeReport(cmd, report)
+}
+
+// writeReport returns [cmdutil.Findings] if a check has failed.
+func (o *preflightFlags) writeReport(cmd *cobra.Command, report preflight.Report) error {
+	err := o.Output.Write(cmd.OutOrStdout(), report, func(w io.Writer) error { return writeText(w, report, o.Strict) })
+	return cmp.Or(err, cmdutil.ReportFindings(report, o.Strict))
+}
+
 func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
 	o.Manifest.moveTo(cmp.Or(o.Manifest.Plane.GetNamespace(), c.Namespace))
 	plane, err := o.Manifest.admit(ctx, c.Client)
@@ -120,13 +191,12 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 	if err != nil && (!o.Rehearsal.Enabled || report == nil) {
 		return err
 	}
-	writeErr := o.Output.Write(cmd.OutOrStdout(), report, func(w io.Writer) error { return writeText(w, report, o.Strict) })
-	return cmp.Or(err, writeErr, cmdutil.ReportFindings(report, o.Strict))
+	return cmp.Or(err, o.writeReport(cmd, report))
 }
 
 func readManifest(paths []string, cmd *cobra.Command) (*Manifest, error) {
 	if len(paths) == 0 || slices.Contains(paths, "") {
-		return nil, errors.New("--filename: is required")
+		return nil, errors.New("--filename: is required, or --etcd-storage-class for a management cluster")
 	}
 	manifest, err := readFiles(paths, cmd.InOrStdin())
 	if err != nil {

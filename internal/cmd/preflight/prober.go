@@ -25,10 +25,11 @@ type Options struct {
 	ISO        string
 	ISOMaxSize int64
 	Latency    LatencyOptions
+	Management ManagementOptions
 	Rehearsal  RehearsalOptions
 }
 
-// Prober checks a control plane from the local machine.
+// Prober checks a control plane or a management cluster from the local machine.
 type Prober struct {
 	Options
 	// Applied is Client, but also finds the other objects in the control plane's file.
@@ -46,6 +47,7 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 	var report preflight.Report
 	report.Add("controller", p.checkController(ctx)...)
 	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
+	report.Add(checkLoadBalancer, p.checkLoadBalancers(ctx, plane.Namespace)...)
 	report.Add("bmc", p.checkBMC(ctx, plane))
 	if p.ISO != "" {
 		result, size := p.checkISO(ctx)
@@ -53,7 +55,7 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 		facts.ImageSize = size
 	}
 	if p.Latency.Image != "" {
-		report.Add("storage-latency", p.checkLatency(ctx, plane, facts)...)
+		report.Add(checkStorageLatency, p.checkLatency(ctx, plane, facts)...)
 	}
 	report = append(facts.Check(), report...)
 	if p.Rehearsal.Enabled {

@@ -127,7 +127,8 @@ func TestAJobIsDeletedWhenTheCommandIsInterrupted(t *testing.T) {
 			return c.Delete(ctx, o)
 		},
 	})}
-	require.Regexp(t, "NotChecked .*canceled", latencyResult(p.runJob(ctx, p.newJob(&v1alpha1.VirtualizedControlPlane{}, corev1.PodSpec{}))))
+	_, err := p.runJob(ctx, p.newJob(client.ObjectKey{}, corev1.PodSpec{}))
+	require.Regexp(t, "NotChecked .*canceled", latencyResult(nil, err))
 	var jobs batchv1.JobList
 	require.NoError(t, c.List(t.Context(), &jobs))
 	require.Empty(t, jobs.Items)
