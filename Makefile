@@ -152,7 +152,7 @@ lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
 
 .PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-older test-lab-guides test-lab-controllers test-lab-platforms ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
+test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-older test-lab-guides test-lab-controllers test-lab-platforms test-lab-pool ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -190,6 +190,10 @@ test-lab-controllers: build-race ## test the controllers on several labs at once
 .PHONY: test-lab-platforms
 test-lab-platforms: ## test installations and a control plane's life with the rules of upstream, OpenShift Virtualization, Harvester and k3s
 	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane $(ARGS)
+
+.PHONY: test-lab-pool
+test-lab-pool: ## have Ironic run the example pool of workers, with feature gates on and off (downloads it; needs Debian 12)
+	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root LAB=1 $(TEST) -run ^TestLab ./test/clients $(ARGS)
 
 HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
 

@@ -72,17 +72,22 @@ func (i *ironic) enroll(t *testing.T, m *machine) *node {
 
 func (i *ironic) enrollAs(t *testing.T, m *machine, username, password string) *node {
 	t.Helper()
-	created := i.call(t, "POST /nodes", object{"driver": "redfish", "deploy_interface": "ramdisk", "driver_info": object{
+	n := i.create(t, m, object{"driver": "redfish", "deploy_interface": "ramdisk", "driver_info": object{
 		"redfish_address": m.URL, "redfish_system_id": systemURI, "redfish_username": username, "redfish_password": password, "redfish_verify_ca": false,
 		"deploy_iso": serveISO(t, "installer after=0s then=stay"),
 	}})
-	n := &node{machine: m, ironic: i, uuid: created.at("uuid").(string)}
+	n.provision(t, "manage", "manageable")
+	return n
+}
+
+func (i *ironic) create(t *testing.T, m *machine, fields object) *node {
+	t.Helper()
+	n := &node{machine: m, ironic: i, uuid: i.call(t, "POST /nodes", fields).at("uuid").(string)}
 	t.Cleanup(func() {
 		if t.Failed() {
 			t.Logf("Ironic's log of the node:\n%s", n.ironicLog())
 		}
 	})
-	n.provision(t, "manage", "manageable")
 	return n
 }
 

@@ -33,7 +33,7 @@ const (
 	password   = "correct-horse"
 )
 
-// machine is a VM in a simulated cluster of its own, with a running server.
+// machine is a VM in a simulated cluster of its own, with a running server. On a lab, cluster is nil.
 type machine struct {
 	replica
 	name    string
@@ -102,8 +102,13 @@ func (m *machine) serve(t testing.TB, apiURL string, env ...string) replica {
 	t.Helper()
 	api := m.cluster.RESTConfig()
 	api.Host = apiURL
+	return serveCluster(t, harness.KubeconfigFile(t, api), env...)
+}
+
+func serveCluster(t testing.TB, kubeconfig string, env ...string) replica {
+	t.Helper()
 	server := harness.Product(t).Serve(t, env, "--namespace", namespace,
-		"--config", harness.File(t, readFile(t, "testdata/config.yaml")), "--kubeconfig", harness.KubeconfigFile(t, api))
+		"--config", harness.File(t, readFile(t, "testdata/config.yaml")), "--kubeconfig", kubeconfig)
 	server.Client = server.As(username, password)
 	return replica{server}
 }
