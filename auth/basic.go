@@ -266,12 +266,14 @@ func (a *Authenticator) verifyMachineUser(v *loginResult, c *credentials, todo s
 
 // recordFailures also counts a password that is right for another VM as a failure at the target.
 func (a *Authenticator) recordFailures(v *loginResult, c *credentials, compared scope) {
+	isRejectedAtTarget := c.machine != "" && (v.proof == nil || !v.proof.covers(c.machine))
 	failed := scope{
 		all:    compared.all && v.proof == nil,
-		target: compared.target && (v.proof == nil || !v.proof.covers(c.machine)),
+		target: compared.target && isRejectedAtTarget,
 	}
 	a.lockout.recordFailure(c, failed, a.now())
-	if failed.target {
+	// There may have been nothing to compare with, if the VM's Secret is newer than the store's last read.
+	if isRejectedAtTarget {
 		a.store.Suspect(c.machine)
 	}
 }

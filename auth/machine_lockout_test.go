@@ -27,6 +27,14 @@ func TestLockoutIsPerVM(t *testing.T) {
 	require.True(t, ok)
 }
 
+// The first VM may have been created before its Secret.
+func TestFailedLoginPromptsTheStoreBeforeAnyVMHasCredentials(t *testing.T) {
+	a := newMachineEnv(t, Options{}, &Directory{})
+	_, ok := a.visibleVMs(t, "admin", "pw-1", "cp1.m1")
+	require.False(t, ok)
+	require.Equal(t, []string{"cp1.m1"}, a.store.suspected)
+}
+
 // Neither targeting other VMs nor logging in to one's own yields more guesses.
 func TestLockoutCannotBeBypassed(t *testing.T) {
 	a := newMachineEnv(t, Options{}, &Directory{}, vmCredential("mine", "admin", plain(t, "my-own")), vmCredential("m1", "admin", hashed(t, "secret", bcrypt.MinCost)))
