@@ -1,7 +1,7 @@
 # A pool of three worker VMs. They stay off until an installer or Metal3 starts them.
 #
 # Each VM needs the Secret that its annotation names, with its BMC login. docs/installers/hosted.md shows how to create
-# them. To add a worker, copy a VM, and change its name in all four places and its MAC address.
+# them. To add a worker, copy a VM, and change its MAC address and every occurrence of its name.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

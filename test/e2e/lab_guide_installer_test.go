@@ -41,11 +41,9 @@ func (r *reader) standIn(t *testing.T, command string) {
 	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=prod/auth":
 		r.startTarget(t, "prod/auth/kubeconfig")
 	case "oc adm node-image create --dir workers":
-		require.Regexp(t, `(?s)hostname: "vm-1".*"192.0.2.30"`, r.read(t, "workers/nodes-config.yaml"))
-	case "oc apply -f hosts":
-		require.Contains(t, r.read(t, "hosts/baremetalhosts.yaml"), `infraenvs.agent-install.openshift.io: "workers"`)
+		require.Regexp(t, `(?s)hostname: "worker-0".*"192.0.2.30"`, r.read(t, "workers/nodes-config.yaml"))
 	default:
-		require.Regexp(t, `^(oc (create|get|patch|scale|wait)|hcp) `, command, "the test has no stand-in for this command")
+		require.Regexp(t, `^oc (create|patch|wait) `, command, "the test has no stand-in for this command")
 	}
 }
 

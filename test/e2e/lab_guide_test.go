@@ -40,7 +40,7 @@ var guideMembers = []string{"prod-0", "prod-1", "prod-2"}
 func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 	prepareForGuides(t)
 	prepare, finish, later := splitAtSection(t, "openshift.md", "Finish the installation")
-	for page, further := range map[string]string{"agent.md": "", "ipi.md": later, "ztp.md": readGuide(t, "hosted.md") + readGuide(t, "metal3.md")} {
+	for page, further := range map[string]string{"agent.md": "", "ipi.md": later, "ztp.md": readGuide(t, "metal3.md")} {
 		t.Run(page, func(t *testing.T) {
 			r := newReader(t)
 			serveGuideImages(t)
@@ -51,7 +51,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 			require.NotContains(t, r.follow(t, prepare+install+finish), "kubevirt-redfish: warning")
 			r.requireInstalled(t)
 
-			r.createWorker(t)
+			r.createWorkers(t)
 			require.NotContains(t, r.follow(t, rest), "does not work")
 			if strings.Contains(rest, "--reinstall --restart") {
 				r.finishReinstallation(t)
@@ -286,13 +286,16 @@ func (r *reader) finishReinstallation(t *testing.T) {
 	r.run(t, "kubevirt-redfish eject prod -n cp1")
 }
 
-// createWorker applies the VM that the guides link to, with the credentials that they ask for.
-func (r *reader) createWorker(t *testing.T) {
+// poolScript returns the commands that create the example pool, to which several guides link.
+func poolScript(t *testing.T) string {
 	t.Helper()
-	r.write(t, "worker.yaml", codeBlocks(readGuide(t, "metal3.md"), "yaml")[0])
-	r.run(t, "kubectl apply -f worker.yaml")
-	_, credentials, _ := splitAtSection(t, "../guides/users.md", "Give a VM its own password")
-	r.run(t, codeBlocks(credentials, "sh")[0])
+	_, section, _ := splitAtSection(t, "hosted.md", "Create the workers")
+	return codeBlocks(section, "sh")[0]
+}
+
+func (r *reader) createWorkers(t *testing.T) {
+	t.Helper()
+	r.run(t, poolScript(t))
 	warnings := r.run(t, "kubevirt-redfish snippets abi prod -n cp1 -l role=worker")
-	require.Regexp(t, `^kubevirt-redfish: warning: vm-1: no address, .*\n$`, warnings, "its BMC works")
+	require.Regexp(t, `^kubevirt-redfish: warning: worker-0, worker-1, worker-2: no address, .*\n$`, warnings, "their BMCs work")
 }

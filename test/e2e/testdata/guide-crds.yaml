@@ -1,4 +1,4 @@
-# Minimal definitions of the resources that the guides expect in a hosting cluster.
+# Minimal definitions of the resources that the guides expect in a cluster.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: network-attachment-definitions.k8s.cni.cncf.io}
@@ -25,3 +25,12 @@ spec:
   scope: Namespaced
   names: {plural: routes, kind: Route}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: baremetalhosts.metal3.io}
+spec:
+  group: metal3.io
+  scope: Namespaced
+  names: {plural: baremetalhosts, kind: BareMetalHost}
+  versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
