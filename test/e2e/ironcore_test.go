@@ -43,7 +43,7 @@ func TestIronCoreActsOnTheSameVMsAfterAnotherIsCreated(t *testing.T) {
 	require.Less(t, slices.Index(ids, earlier.id()), slices.Index(ids, first.id()), "a shared login would see the positions shift")
 
 	system := first.discover(t)
-	system.IndicatorLED = schemas.BlinkingIndicatorLED
+	system.IndicatorLED = schemas.BlinkingIndicatorLED //nolint:staticcheck // IronCore sets this property
 	require.NoError(t, system.Update())
 	require.Equal(t, "Blinking", first.system(t)["IndicatorLED"])
 	first.send(t, schemas.ForceRestartResetType)

@@ -63,7 +63,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 
 var labAdaptations = strings.NewReplacer(
 	"~/.ssh/", "",
-	// The lab's pods run no containers. test/real covers the measurement.
+	// The lab's pods run no containers. Other tests play the kubelet for the measurement, and test/real runs its writers.
 	" --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d", "",
 	// serveGuideImages serves the ISOs. test/real covers the upload.
 	"--iso https://", "--iso http://",

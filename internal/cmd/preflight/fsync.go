@@ -17,6 +17,8 @@ type FsyncOptions struct {
 	// The probe writes BlockSize bytes at a time, at least once, until Size or Duration is reached.
 	BlockSize, Size int64
 	Duration        time.Duration
+	// Repeat starts such a round again until Duration has passed. The slowest one is the result.
+	Repeat bool
 }
 
 // Latency holds fdatasync percentiles in milliseconds. IOPS counts a write and its fdatasync as one.
@@ -40,7 +42,24 @@ func (l Latency) String() string {
 }
 
 // Fsync mimics etcd's WAL: small sequential writes to a preallocated file, each followed by fdatasync.
-func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency, err error) {
+func Fsync(ctx context.Context, o FsyncOptions, now func() time.Time) (Latency, error) {
+	if !o.Repeat {
+		return fsyncRound(ctx, o, now)
+	}
+	var slowest Latency
+	for start := now(); slowest.Writes == 0 || now().Sub(start) < o.Duration; {
+		round, err := fsyncRound(ctx, o, now)
+		if err != nil {
+			return Latency{}, err
+		}
+		if round.P99 >= slowest.P99 {
+			slowest = round
+		}
+	}
+	return slowest, nil
+}
+
+func fsyncRound(ctx context.Context, o FsyncOptions, now func() time.Time) (_ Latency, err error) {
 	file, err := os.CreateTemp(o.Dir, "fsync-probe-")
 	if err != nil {
 		return Latency{}, err

@@ -47,6 +47,7 @@ func NewFsyncProbeCommand() *cobra.Command {
 	flags.Int64Var(&o.BlockSize, "block-size", 2300, "`BYTES` per write")
 	flags.Var(&size, "size", "stop after writing this `SIZE`")
 	flags.DurationVar(&o.Duration, "duration", time.Minute, "stop after this `TIME`")
+	flags.BoolVar(&o.Repeat, "repeat", false, "after --size, start again until --duration has passed, and report the slowest round")
 	flags.StringVar(&resultFile, "result-file", "", "write the result to `FILE` as JSON")
 	return cmd
 }

@@ -26,3 +26,20 @@ func TestPercentilesAreNearestRanks(t *testing.T) {
 	}
 	require.Equal(t, Latency{1000, 500, 990, 999, 1000}, summarize(samples, time.Second))
 }
+
+func TestRepeatKeepsFastStorageBusyAndReportsTheSlowestRound(t *testing.T) {
+	// A round of one write reads the clock three times, and the loop once. The second round takes 20 ms per reading.
+	clock, readings := time.Unix(0, 0), 0
+	now := func() time.Time {
+		step := time.Millisecond
+		if readings++; readings > 5 && readings <= 8 {
+			step = 20 * time.Millisecond
+		}
+		clock = clock.Add(step)
+		return clock
+	}
+	latency, err := Fsync(t.Context(), FsyncOptions{Dir: t.TempDir(), BlockSize: 10, Size: 10, Duration: 80 * time.Millisecond, Repeat: true}, now)
+	require.NoError(t, err)
+	require.InDelta(t, 20, latency.P99, 0)
+	require.GreaterOrEqual(t, clock.Sub(time.Unix(0, 0)), 80*time.Millisecond)
+}

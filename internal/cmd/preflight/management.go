@@ -72,11 +72,14 @@ func (p *Prober) runWriters(ctx context.Context, namespace string) []writerRun {
 	runs := make([]writerRun, p.Management.EtcdMembers)
 	var jobs sync.WaitGroup
 	for i := range runs {
-		job := p.newJob(client.ObjectKey{Namespace: namespace, Name: "preflight"}, p.newPodSpec(p.Management.StorageClass, 1))
-		job.Spec.Template.Labels = maps.Clone(labels) // the client decodes its response into the Job
-		job.Spec.Template.Spec.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{{
+		spec := p.newPodSpec(p.Management.StorageClass, 1)
+		// On fast storage, a writer would otherwise be done before the next pod has started.
+		spec.Containers[0].Args = append(spec.Containers[0].Args, "--repeat")
+		spec.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{{
 			TopologyKey: corev1.LabelHostname, MaxSkew: 1, WhenUnsatisfiable: corev1.ScheduleAnyway, LabelSelector: &metav1.LabelSelector{MatchLabels: maps.Clone(labels)},
 		}}
+		job := p.newJob(client.ObjectKey{Namespace: namespace, Name: "preflight"}, spec)
+		job.Spec.Template.Labels = maps.Clone(labels) // the client decodes its response into the Job
 		jobs.Go(func() { runs[i].pod, runs[i].err = p.runJob(ctx, job) })
 	}
 	jobs.Wait()

@@ -33,6 +33,9 @@ func (p *pod) prepareVolumes(ctx context.Context) error {
 }
 
 func (p *pod) prepareVolume(ctx context.Context, v corev1.Volume) (string, error) {
+	if v.Ephemeral != nil { // kube-controller-manager creates its PVC
+		v.PersistentVolumeClaim = &corev1.PersistentVolumeClaimVolumeSource{ClaimName: p.Name + "-" + v.Name}
+	}
 	if v.PersistentVolumeClaim != nil {
 		pvc, err := p.node.api.PersistentVolumeClaims(p.Namespace).Get(ctx, v.PersistentVolumeClaim.ClaimName, metav1.GetOptions{})
 		if err == nil && pvc.Spec.VolumeName == "" {
