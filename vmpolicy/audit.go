@@ -29,6 +29,8 @@ type Options struct {
 	Firmware Firmware
 	// Accepted rules are not reported.
 	Accepted []Rule
+	// SkipWorkers never takes a VM for a member if it has the label role=worker and no [ClusterLabel].
+	SkipWorkers bool
 }
 
 // Report is the outcome of an audit.
@@ -50,7 +52,7 @@ type audit struct {
 // about individual members last.
 func Audit(inventory *Inventory, options Options) Report {
 	a := &audit{Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory)}
-	planes := controlPlanesOf(inventory, options.Selector)
+	planes := controlPlanesOf(inventory, options)
 	report := Report{ControlPlanes: len(planes), Findings: []Finding{}}
 	for _, p := range planes {
 		report.Machines += len(p.members)

@@ -387,9 +387,18 @@ func TestUnlabelledVMsAreIgnoredUnlessSelected(t *testing.T) {
 	selected := labels.NewSelector().Add(requirement(t, "none", selection.DoesNotExist))
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{Selector: selected}).ControlPlanes)
 	in.Machines[3].Namespace = "workers"
-	require.Equal(t, 1, vmpolicy.Audit(in, vmpolicy.Options{}).ControlPlanes, "its label says that it is a worker")
-	delete(in.Machines[3].Labels, "role")
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{}).ControlPlanes)
+}
+
+func TestDeclaredWorkersCanBeSkipped(t *testing.T) {
+	in := compliantInventory(t)
+	worker(func(m *kubevirtv1.VirtualMachine) { m.Namespace = "workers" })(in)
+	in.Machines[0].Labels["role"] = "worker" // the label of its control plane counts for more
+	everything := labels.NewSelector().Add(requirement(t, "none", selection.DoesNotExist))
+	for _, selector := range []labels.Selector{nil, everything} {
+		report := vmpolicy.Audit(in, vmpolicy.Options{Selector: selector, SkipWorkers: true})
+		require.Equal(t, vmpolicy.Report{ControlPlanes: 1, Machines: 3, Findings: []vmpolicy.Finding{}}, report)
+	}
 }
 
 func requirement(t *testing.T, key string, operator selection.Operator) labels.Requirement {

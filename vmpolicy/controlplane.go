@@ -14,7 +14,7 @@ import (
 
 // ClusterLabel names the target cluster on a VM and its template. VMs in a namespace that share a value form one
 // control plane. Unlabelled VMs form one too, since each target cluster should have its own namespace. Next to labelled
-// VMs, or with the label role=worker, they count as workers, unless a selector includes them.
+// VMs they count as workers, unless a selector includes them.
 const ClusterLabel = markers.Cluster
 
 type controlPlane struct {
@@ -33,11 +33,14 @@ type member struct {
 	vmi *kubevirtv1.VirtualMachineInstance
 }
 
-func controlPlanesOf(inventory *Inventory, selector labels.Selector) []*controlPlane {
+func controlPlanesOf(inventory *Inventory, options Options) []*controlPlane {
 	type key struct{ namespace, cluster string }
 	planes := map[key]*controlPlane{}
 	all := membersOf(inventory)
-	for _, m := range selectMembers(all, selector) {
+	for _, m := range selectMembers(all, options.Selector) {
+		if options.SkipWorkers && m.isWorker() {
+			continue
+		}
 		k := key{m.vm.Namespace, m.cluster()}
 		if planes[k] == nil {
 			planes[k] = &controlPlane{namespace: k.namespace, name: cmp.Or(k.cluster, k.namespace)}
@@ -65,12 +68,12 @@ func selectMembers(all []*member, selector labels.Selector) []*member {
 	for _, m := range all {
 		labelled[m.vm.Namespace] = labelled[m.vm.Namespace] || m.cluster() != ""
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool {
-		// The rules for members would harm a worker: it should live-migrate, and has no quorum to guard.
-		looksLikeWorker := labelled[m.vm.Namespace] || m.vm.Labels["role"] == "worker"
-		return looksLikeWorker && m.cluster() == ""
-	})
+	return slices.DeleteFunc(slices.Clone(all), func(m *member) bool { return labelled[m.vm.Namespace] && m.cluster() == "" })
 }
+
+// isWorker reports whether the VM is declared a worker. The rules for members would harm it: it should live-migrate, and
+// has no quorum to guard.
+func (m *member) isWorker() bool { return m.cluster() == "" && m.vm.Labels["role"] == "worker" }
 
 // cluster returns the ClusterLabel value, or "".
 func (m *member) cluster() string {

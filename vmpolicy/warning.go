@@ -14,7 +14,7 @@ import (
 // well protected. It returns at most one finding per rule and control plane.
 func Warnings(inventory *Inventory, options Options) (warnings []Finding) {
 	a := &audit{Inventory: inventory}
-	for _, p := range controlPlanesOf(inventory, options.Selector) {
+	for _, p := range controlPlanesOf(inventory, options) {
 		if len(p.members) > MaxMembers {
 			continue
 		}

@@ -105,8 +105,9 @@ func TestLintGivesTheExamplePoolNoAdviceForMembers(t *testing.T) {
 	require.NoError(t, err)
 	simulator := harness.Product(t).Start(t, nil, "simulate", "--listen", harness.FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
 	waitForOutput(t, simulator.Out, "serves at")
-	const note = "kubevirt-redfish: nothing was checked: all VMs have the label role=worker, and the rules apply only to control planes\n"
+	const note = "kubevirt-redfish: nothing was checked: all selected VMs have the label role=worker, and the rules apply only to control planes\n"
 	require.Equal(t, lintResult{err: note}, runLint(t, kubeconfig, "--strict"))
+	require.Equal(t, lintResult{err: note}, runLint(t, kubeconfig, "--selector", "role=worker"))
 }
 
 // policyCluster simulates policyFleet and returns the kubeconfig of a user with these permissions; nil means all.

@@ -33,7 +33,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Long: "Checks that control plane VMs and their PodDisruptionBudgets can survive node drains and failures.\n" +
 			"Read-only; needs the RBAC permissions in manifests/rbac/lint.yaml.\n\n" +
 			"VMs in a namespace with the same " + vmpolicy.ClusterLabel + " label form one control plane. So do unlabeled VMs, but next to labeled ones\n" +
-			"or with the label role=worker, they are skipped unless --selector matches them.\n" +
+			"they are skipped unless --selector matches them. Workers, which have the label role=worker instead, are always skipped.\n" +
 			"Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n" +
 			"Warnings go to standard error, and count as findings only with --strict.\n\n" +
 			"Rules: " + strings.Join(text.Strings(vmpolicy.Rules()), ", "),

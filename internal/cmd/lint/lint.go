@@ -3,12 +3,15 @@ package lint
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/rest"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -52,19 +55,19 @@ func Run(ctx context.Context, config *rest.Config, namespace string, options vmp
 			return nil, fmt.Errorf("failed to list %s: %w", l.resource, err)
 		}
 	}
+	options.SkipWorkers = true
 	report.Report, report.Warnings = vmpolicy.Audit(&inventory, options), vmpolicy.Warnings(&inventory, options)
 	if report.Machines > 0 {
 		return &report, nil
 	}
-	if hasSelector(options) || len(inventory.Machines) == 0 {
+	isSelected := func(vm kubevirtv1.VirtualMachine) bool {
+		return options.Selector == nil || options.Selector.Matches(labels.Set(vm.Labels))
+	}
+	if !slices.ContainsFunc(inventory.Machines, isSelected) {
 		return nil, noVMsError(namespace, options)
 	}
-	report.Unchecked = []string{"nothing was checked: all VMs have the label role=worker, and the rules apply only to control planes"}
+	report.Unchecked = []string{"nothing was checked: all selected VMs have the label role=worker, and the rules apply only to control planes"}
 	return &report, nil
-}
-
-func hasSelector(options vmpolicy.Options) bool {
-	return options.Selector != nil && !options.Selector.Empty()
 }
 
 func noVMsError(namespace string, options vmpolicy.Options) error {
@@ -72,7 +75,7 @@ func noVMsError(namespace string, options vmpolicy.Options) error {
 	if namespace != "" {
 		scope = "in namespace " + namespace
 	}
-	if !hasSelector(options) {
+	if options.Selector == nil || options.Selector.Empty() {
 		return fmt.Errorf("no VirtualMachine found %s", scope)
 	}
 	return fmt.Errorf("no VirtualMachine matches %s %s", options.Selector, scope)

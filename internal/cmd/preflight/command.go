@@ -87,7 +87,7 @@ func (o *preflightFlags) addTo(cmd *cobra.Command) {
 	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
 	flags.BoolVar(&o.Rehearsal.Enabled, "rehearse", false, "boot --iso on a temporary member through its BMC, as an installer would")
 	flags.DurationVar(&o.Rehearsal.Timeout, "rehearsal-timeout", 5*time.Minute, "`TIME` limit per step of the rehearsal")
-	flags.StringVar(&o.Management.StorageClass, "etcd-storage-class", "", "check a management cluster, whose hosted etcd will use the StorageClass with this `NAME`")
+	flags.StringVar(&o.Management.StorageClass, "etcd-storage-class", "", "check a management cluster, whose hosted etcd will use the StorageClass with this `NAME`; needs --latency-image")
 	flags.IntVar(&o.Management.EtcdMembers, "etcd-members", 3, "`NUMBER` of etcd members in all hosted control planes; as many writers run at once")
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
@@ -92,6 +93,9 @@ func resultOn(class, node string, writers int, result preflight.Result) prefligh
 // latencyResult judges the slowest writer. If one failed, the load was too low to tell.
 func latencyResult(messages []string, err error) preflight.Result {
 	const fix = "see the Events of the namespace, --latency-image and --latency-timeout"
+	if apierrors.IsForbidden(err) {
+		return preflight.NotChecked.Because("%v", err).WithFix("allow creating and deleting Jobs, and listing pods, in the namespace")
+	}
 	if err != nil {
 		return preflight.NotChecked.Because("%v", err).WithFix(fix)
 	}

@@ -11,6 +11,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -23,13 +24,17 @@ import (
 
 // runJob returns the Job's pod once its writers have ended. It deletes the Job, pod and PVCs even if ctx is canceled.
 func (p *Prober) runJob(ctx context.Context, job *batchv1.Job) (pod *corev1.Pod, err error) {
+	createErr := p.Client.Create(ctx, job)
+	if apierrors.IsForbidden(createErr) { // after other errors, the Job may exist
+		return nil, createErr
+	}
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
 		defer cancel()
 		err = errors.Join(err, client.IgnoreNotFound(p.Client.Delete(ctx, job, client.PropagationPolicy(metav1.DeletePropagationBackground))))
 	}()
-	if err := p.Client.Create(ctx, job); err != nil {
-		return nil, err
+	if createErr != nil {
+		return nil, createErr
 	}
 	waiting, cancel := context.WithTimeout(ctx, p.Latency.Timeout)
 	defer cancel()

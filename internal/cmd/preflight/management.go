@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,12 +29,17 @@ type ManagementOptions struct {
 // MaxEtcdMembers limits the Jobs and volumes that one mistyped number creates.
 const MaxEtcdMembers = 150
 
-// RunManagement checks a management cluster. It uses only the APIs of Kubernetes itself.
+// RunManagement checks a management cluster. It uses only the APIs of Kubernetes itself. It fails if it could measure
+// nothing, because a report without its main check must not end in "passed".
 func (p *Prober) RunManagement(ctx context.Context, namespace string) (preflight.Report, error) {
 	var report preflight.Report
 	report.Add("storage", p.checkClassExists(ctx)...)
 	if len(report) == 0 {
-		report.Add(checkStorageLatency, judgeWriters(p.Management.StorageClass, p.runWriters(ctx, namespace))...)
+		latency := judgeWriters(p.Management.StorageClass, p.runWriters(ctx, namespace))
+		if len(latency.With(preflight.Passed, preflight.Failed)) == 0 && ctx.Err() == nil {
+			return nil, fmt.Errorf("failed to measure the StorageClass %s: %s; %s", p.Management.StorageClass, strings.TrimSuffix(latency[0].Reason, "."), latency[0].Fix)
+		}
+		report.Add(checkStorageLatency, latency...)
 	}
 	report.Add(checkLoadBalancer, p.checkLoadBalancers(ctx, namespace)...)
 	return report, ctx.Err()

@@ -10,7 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -72,6 +74,18 @@ func TestAMissingClassFailsWithoutAJob(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "Failed The StorageClass nmve does not exist.\n", withoutFixes(report))
 	require.Equal(t, "set --etcd-storage-class to one of nvme", report[0].Fix)
+}
+
+func TestAManagementClusterDoesNotPassUnmeasured(t *testing.T) {
+	denied := apierrors.NewForbidden(schema.GroupResource{Resource: "jobs"}, "", errors.New("denied"))
+	c := fake.NewClientBuilder().WithObjects(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "nvme"}}).WithInterceptorFuncs(interceptor.Funcs{
+		Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return denied },
+		Delete: func(context.Context, client.WithWatch, client.Object, ...client.DeleteOption) error { return denied },
+	}).Build()
+	p := Prober{Client: c, Options: Options{Management: ManagementOptions{StorageClass: "nvme", EtcdMembers: 3}}}
+	_, err := p.RunManagement(t.Context(), "clusters")
+	require.EqualError(t, err, "failed to measure the StorageClass nvme: 3 of 3 writers gave no result: jobs is forbidden: denied; "+
+		"allow creating and deleting Jobs, and listing pods, in the namespace")
 }
 
 func TestALoadBalancerServiceWithoutAnAddressGetsAWarning(t *testing.T) {

@@ -105,20 +105,22 @@ type agentAnnotations struct {
 	Role     role   `yaml:"bmac.agent-install.openshift.io/role,omitempty"`
 }
 
-func (s *snippet) hostLabels(h *host) hostLabels {
-	labels := hostLabels{Cluster: quoted(s.Name)}
-	if h.Role == worker {
-		labels = hostLabels{Worker: quoted(s.Name)}
+// infraEnvLabel is empty for the kinds that have no InfraEnv.
+func (s *snippet) infraEnvLabel() quoted {
+	if !s.For("hosted") {
+		return ""
 	}
-	if s.For("hosted") {
-		labels.InfraEnv = quoted(s.InfraEnv)
-	}
-	return labels
+	return quoted(s.InfraEnv)
 }
 
 func (s *snippet) bareMetalHostMetadata(h *host) metadata {
 	meta := s.metadata(h.Name)
-	meta.Labels = s.hostLabels(h)
+	labels := hostLabels{Cluster: quoted(s.Name)}
+	if h.Role == worker {
+		labels = hostLabels{Worker: quoted(s.Name)}
+	}
+	labels.InfraEnv = s.infraEnvLabel()
+	meta.Labels = labels
 	if s.For("hosted") {
 		annotations := agentAnnotations{Inspect: "disabled", Hostname: quoted(h.Name)}
 		if h.Role == worker {

@@ -44,7 +44,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			"  hosted         HyperShift's Agent provider\n\n" +
 			"capm3 and hosted leave out VMs whose disks may contain data, so you can run them again to add workers to a pool.",
 		Example: cmdutil.Example("snippets abi prod -n cp1 --dir prod --pull-secret pull-secret.json --ssh-key id_ed25519.pub",
-			"snippets ztp prod -n cp1 --secrets-only", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com"),
+			"snippets ztp prod -n cp1 --secrets-only", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com --infraenv workers --target-namespace agents --dir agents"),
 		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
 			factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes), cobra.NoFileCompletions),
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -86,8 +86,8 @@ func (f *snippetFlags) addTo(cmd *cobra.Command) {
 	flags.StringVar(&f.username, "username", "", "BMC user `NAME` for workers without their own credentials")
 	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the password of --username")
 	flags.StringVar(&f.TargetNamespace, "target-namespace", "",
-		"`NAMESPACE` of the printed objects (default: the target cluster's name, or "+machineAPINamespace+" for abi and ipi)")
-	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name)")
+		"`NAMESPACE` of the printed objects (default: the target cluster's name; for workers alone their namespace; "+machineAPINamespace+" for abi and ipi)")
+	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name; for workers alone their namespace)")
 	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate (default: the server's, if self-signed)")
 	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
 	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite disks that may contain data, such as those of a used VM or on a separately created PVC")
@@ -105,7 +105,7 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		return err
 	}
 	if err := s.findWrittenHosts(f.dir); err != nil {
-		return refuseDirectory(err)
+		return fmt.Errorf("--dir: %w; nothing was written", err)
 	}
 	s.askServer(ctx, finder, time.Now().Add(settleTime))
 	if err := ctx.Err(); err != nil {
@@ -161,6 +161,9 @@ func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err er
 	}
 	if len(args) > 0 && !slices.Contains(kinds, args[0]) {
 		return fmt.Errorf("snippets requires one of %s, not %q", strings.Join(kinds, ", "), args[0])
+	}
+	if len(args) == 1 && !hasSelector {
+		return fmt.Errorf("snippets %s requires the name of a control plane, or --selector for workers", args[0])
 	}
 	if len(args) == 0 || len(args) > 2 || f.name == "" && !hasSelector {
 		return fmt.Errorf("snippets requires one of %s, and the name of a control plane or --selector", strings.Join(kinds, ", "))

@@ -55,7 +55,7 @@ func (s *snippet) writeDirectory(dir string, report func(change string)) error {
 	for _, f := range files {
 		path := filepath.Join(dir, f.name)
 		if _, err := readGenerated(path); err != nil {
-			return refuseDirectory(err)
+			return refuseDirectory(err, "move it away, or choose another directory")
 		}
 		if contents[f.name], err = encodeDocuments(f.documents); err != nil {
 			return err
@@ -98,7 +98,15 @@ func (s *snippet) checkInstallationDirectory(dir string, written map[string]stri
 	return nil
 }
 
-func refuseDirectory(cause error) error { return fmt.Errorf("--dir: %w; nothing was written", cause) }
+var errEdited = errors.New("has been edited, or was not written by snippets")
+
+// refuseDirectory adds the advice if a file has been edited.
+func refuseDirectory(cause error, advice string) error {
+	if errors.Is(cause, errEdited) {
+		cause = fmt.Errorf("%w; %s", cause, advice)
+	}
+	return fmt.Errorf("--dir: %w; nothing was written", cause)
+}
 
 // readGenerated returns what follows the checksum, or "" if there is no such file. It fails unless path is a regular file
 // that is exactly as [snippet.writeDirectory] has left it.
@@ -117,7 +125,7 @@ func readGenerated(path string) (body string, err error) {
 			return body, nil
 		}
 	}
-	return "", fmt.Errorf("%s has been edited, or was not written by snippets; move it away, or choose another directory", path)
+	return "", fmt.Errorf("%s %w", path, errEdited)
 }
 
 // checksumLine begins each file that may be replaced. Later releases must recognize it, or they would refuse to update the file.

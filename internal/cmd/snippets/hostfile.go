@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -38,7 +37,8 @@ type writtenHost struct {
 	Spec bareMetalHostSpec
 }
 
-// findWrittenHosts reads the hosts that dir has already. It fails if one of them could be mistaken for a selected VM.
+// findWrittenHosts reads the hosts that dir has already. It fails if they belong to another pool, as after a forgotten
+// flag, or if one of them could be mistaken for a selected VM.
 func (s *snippet) findWrittenHosts(dir string) (err error) {
 	if dir == "" || !s.PrintsBareMetalHosts() {
 		return nil
@@ -48,8 +48,8 @@ func (s *snippet) findWrittenHosts(dir string) (err error) {
 	}
 	for i := range s.hostFile.hosts {
 		written := &s.hostFile.hosts[i]
-		if namespace := written.Metadata.Namespace; namespace != "" && namespace != s.TargetNamespace {
-			return fmt.Errorf("%s has hosts of the namespace %s; use --target-namespace %[2]s, or another directory", s.hostFile.path, namespace)
+		if err := s.checkSamePool(written); err != nil {
+			return fmt.Errorf("%s %w, or delete the file if you have never applied it", s.hostFile.path, err)
 		}
 		for _, h := range s.Hosts {
 			if err := h.matchWritten(written); err != nil {
@@ -58,6 +58,21 @@ func (s *snippet) findWrittenHosts(dir string) (err error) {
 		}
 	}
 	return nil
+}
+
+func (s *snippet) checkSamePool(written *writtenHost) error {
+	namespace := written.Metadata.Namespace
+	infraEnv := written.Metadata.Labels.InfraEnv
+	switch {
+	case namespace != "" && namespace != s.TargetNamespace:
+		return fmt.Errorf("has hosts of the namespace %s; use --target-namespace %[1]s", namespace)
+	case infraEnv == s.infraEnvLabel():
+		return nil
+	case infraEnv == "":
+		return errors.New("has hosts without an InfraEnv; use the kind capm3 or baremetalhost")
+	default:
+		return fmt.Errorf("has hosts of the InfraEnv %s; use the kind hosted with --infraenv %[1]s", infraEnv)
+	}
 }
 
 // matchWritten sets h.written if that host is the VM's.
@@ -71,9 +86,11 @@ func (h *host) matchWritten(written *writtenHost) error {
 	case hasName && err != nil:
 		return fmt.Errorf("has the host %s, but %w", h.Name, err)
 	case hasName:
-		return fmt.Errorf("has a host %s for another system, %s; choose another directory", h.Name, address.SystemID)
+		return fmt.Errorf("has a host %s for another system, %s; give the VM another name", h.Name, address.SystemID)
 	case hasSystem:
 		return fmt.Errorf("has the VM %s as the host %s; select only other VMs with --member", h.Name, written.Metadata.Name)
+	case strings.EqualFold(string(written.Spec.Boot.BootMACAddress), h.BootMAC):
+		return fmt.Errorf("has the MAC address of %s for the host %s; give the VM another", h.Name, written.Metadata.Name)
 	}
 	return nil
 }
@@ -88,14 +105,14 @@ func readHostFile(path string) (hostFile, error) {
 		return file, err
 	}
 	if !info.Mode().IsRegular() {
-		return file, fmt.Errorf("%s is not a regular file; choose another directory", path)
+		return file, fmt.Errorf("%s is not a regular file", path)
 	}
 	content, err := inputfile.ReadFile(path, fileLimits.Bytes)
 	if err != nil {
 		return file, err
 	}
 	if !bytes.HasPrefix(bytes.TrimPrefix(content, []byte("\ufeff")), []byte(writtenPrefix)) {
-		return file, fmt.Errorf("%s was not written by snippets, or is no longer in UTF-8; choose another directory", path)
+		return file, fmt.Errorf("%s was not written by snippets, or has been damaged; it must be in UTF-8 and begin with %q", path, writtenPrefix)
 	}
 	file.text = string(content)
 	if file.hosts, err = parseHosts(content); err != nil {
@@ -130,14 +147,26 @@ func (s *snippet) writtenProblem(h *host) string {
 		return ""
 	}
 	have := h.written.Spec
-	isSameMachine := have.Boot == h.bootFields() && have.BMC == s.bareMetalHostBMC(h)
-	isSamePool := h.written.Metadata.Labels.InfraEnv == s.hostLabels(h).InfraEnv
-	blocksReinstall := s.Reinstall && have.ExternallyProvisioned
-	if isSameMachine && isSamePool && !blocksReinstall {
+	want := s.bareMetalHostBMC(h)
+	var fields []string
+	for name, differs := range map[string]bool{
+		"bootMACAddress":                     !strings.EqualFold(string(have.Boot.BootMACAddress), h.BootMAC),
+		"bootMode":                           have.Boot.BootMode != h.BootMode,
+		"rootDeviceHints":                    have.Boot.RootDeviceHints != h.RootDeviceHint,
+		"bmc.address":                        have.BMC.Address != want.Address,
+		"bmc.disableCertificateVerification": have.BMC.Insecure != want.Insecure,
+		"externallyProvisioned":              have.ExternallyProvisioned && s.Reinstall,
+	} {
+		if differs {
+			fields = append(fields, name)
+		}
+	}
+	if len(fields) == 0 {
 		return ""
 	}
-	return "the BareMetalHost in " + s.hostFile.path + " differs from what would be printed now, and was not changed; " +
-		"edit it there, or delete the file if you have never applied it"
+	slices.Sort(fields)
+	return "kept as it is in " + s.hostFile.path + ", although this run would print another " + strings.Join(fields, ", ") +
+		"; to change that, edit the file, or delete it if you have never applied it"
 }
 
 // addToDirectory appends the new hosts to their file, and updates the BMC Secrets. Call [snippet.findWrittenHosts] first.
@@ -145,11 +174,11 @@ func (s *snippet) addToDirectory(dir string, report func(change string)) error {
 	secretsFile := filepath.Join(dir, secretsPath)
 	oldSecrets, err := readGenerated(secretsFile)
 	if err != nil {
-		return refuseDirectory(err)
+		return refuseDirectory(err, "move it away, and snippets writes it again for the selected VMs")
 	}
 	secrets, err := s.updateSecrets(oldSecrets)
 	if err != nil {
-		return refuseDirectory(err)
+		return err
 	}
 	if err := s.appendHosts(report); err != nil {
 		return fmt.Errorf("--dir: %w", err)
@@ -191,36 +220,4 @@ func (s *snippet) appendHosts(report func(change string)) error {
 	}
 	report(change)
 	return nil
-}
-
-var separatorLine = regexp.MustCompile(`(?m)^---\n`)
-
-// updateSecrets returns the generated text with the current login of each selected host in the directory. Otherwise the
-// next apply would undo a change of password. The Secrets of hosts that are not selected stay.
-func (s *snippet) updateSecrets(text string) (string, error) {
-	var secrets []string
-	if text != "" {
-		secrets = separatorLine.Split(text, -1)
-	}
-	names := make([]string, len(secrets))
-	for i := range secrets {
-		var secret struct{ Metadata struct{ Name string } }
-		_ = yaml.Unmarshal([]byte(secrets[i]), &secret) // the checksum has shown that snippets wrote it
-		names[i] = secret.Metadata.Name
-	}
-	for _, h := range s.Hosts {
-		if s.isLeftOut(h) {
-			continue
-		}
-		secret, err := encode(s.bmcSecret(h))
-		if err != nil {
-			return "", err
-		}
-		if i := slices.Index(names, h.credentialsName()); i >= 0 {
-			secrets[i] = secret
-		} else {
-			secrets = append(secrets, secret)
-		}
-	}
-	return strings.Join(secrets, "---\n"), nil
 }

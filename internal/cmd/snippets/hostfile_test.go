@@ -68,12 +68,12 @@ func TestDirectoryKeepsHostsThatAreNoLongerSelected(t *testing.T) {
 }
 
 func TestHostThatWouldNowDifferStaysAndIsNamed(t *testing.T) {
-	for _, flags := range []string{" --insecure=false", " --bmc-url https://other.example.com", " --infraenv other"} {
+	for flags, name := range map[string]string{" --insecure=false": "bmc.disableCertificateVerification", " --bmc-url https://other.example.com": "bmc.address"} {
 		p, dir, line := writtenPool(t, "hosted")
 		before := readTree(t, dir)
 		_, warnings := p.run(t, line+flags)
 		require.Equal(t, before, readTree(t, dir))
-		require.Regexp(t, `worker-0, worker-1, worker-2: the BareMetalHost in .* differs from what would be printed now, and was not changed`, warnings)
+		require.Regexp(t, `worker-0, worker-1, worker-2: kept as it is in .*, although this run would print another `+name+";", warnings)
 	}
 }
 
@@ -87,7 +87,7 @@ func TestReinstallDoesNotChangeAHostThatWasWrittenAsProvisioned(t *testing.T) {
 	require.NotContains(t, warnings, "worker-")
 	_, warnings = p.run(t, line+" --reinstall")
 	require.Equal(t, before, readTree(t, dir))
-	require.Contains(t, warnings, "warning: worker-1: the BareMetalHost in")
+	require.Regexp(t, "warning: worker-1: kept as it is .* another externallyProvisioned;", warnings)
 }
 
 // testdata/released-pool is the output of a2c89964, which disabled cleaning.
@@ -104,12 +104,10 @@ func TestDirectoryOfAReleaseGrowsToo(t *testing.T) {
 
 func TestEditsOfTheHostsSurviveGrowth(t *testing.T) {
 	for name, edit := range map[string]func(string) string{
-		"a spare is off":   func(text string) string { return strings.Replace(text, "online: true", "online: false # spare", 1) },
-		"no final newline": strings.TrimSpace,
-		"saved on Windows": func(text string) string { return "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n") },
-		"a host is removed": func(text string) string {
-			return strings.Join(slices.Delete(strings.Split(text, "---\n"), 1, 2), "---\n")
-		},
+		"a spare is off":    func(text string) string { return strings.Replace(text, "online: true", "online: false # spare", 1) },
+		"no final newline":  strings.TrimSpace,
+		"saved on Windows":  func(text string) string { return "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n") },
+		"a host is removed": withoutFirstHost,
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, dir, line := writtenPool(t, "capm3")
@@ -121,7 +119,7 @@ func TestEditsOfTheHostsSurviveGrowth(t *testing.T) {
 			require.True(t, found)
 			require.Regexp(t, `(?m)^---$`, before+added)
 			require.Equal(t, []string{"BareMetalHost/worker-3"}, objectsIn(t, "#\n"+added).names())
-			require.NotContains(t, warnings, "differs")
+			require.NotContains(t, warnings, "kept as it is")
 		})
 	}
 }
@@ -141,6 +139,26 @@ func TestDirectoryGetsCurrentPasswords(t *testing.T) {
 	require.Equal(t, secrets, objectsIn(t, readTree(t, dir)[secretsPath]))
 }
 
+func TestSecretLeavesTheDirectoryWithItsHost(t *testing.T) {
+	p, dir, line := writtenPool(t, "capm3")
+	editFile(t, dir, bareMetalHostsPath, withoutFirstHost)
+	p.run(t, line+" --member worker-2")
+	require.Equal(t, []string{"Secret/worker-1-bmc-secret", "Secret/worker-2-bmc-secret"}, objectsIn(t, readTree(t, dir)[secretsPath]).names())
+}
+
+func withoutFirstHost(text string) string {
+	return strings.Join(slices.Delete(strings.Split(text, "---\n"), 1, 2), "---\n")
+}
+
+// The guide has this advice for a directory that was lost.
+func TestReinstallWritesRegisteredHostsAsTheyWere(t *testing.T) {
+	p, dir, line := writtenPool(t, "hosted")
+	before := readTree(t, dir)
+	require.NoError(t, os.RemoveAll(dir))
+	p.run(t, line+" --reinstall --member worker-0,worker-1,worker-2")
+	require.Equal(t, before, readTree(t, dir))
+}
+
 func TestNoFileIsCreatedWithoutAHost(t *testing.T) {
 	p, dir := newExamplePool(t), t.TempDir()
 	p.inspect()
@@ -157,14 +175,17 @@ func TestNothingIsAddedToADirectoryThatIsNotThePools(t *testing.T) {
 		edit func(string) string
 		want string
 	}{
-		"another namespace": {bareMetalHostsPath, replace(`"agents"`, `"other"`), "has hosts of the namespace other; use --target-namespace other, or another directory"},
+		"another namespace": {bareMetalHostsPath, replace(`"agents"`, `"other"`), "has hosts of the namespace other; use --target-namespace other"},
+		"another InfraEnv":  {bareMetalHostsPath, replace(`openshift.io: "default"`, "openshift.io: other"), "use the kind hosted with --infraenv other"},
+		"another kind":      {bareMetalHostsPath, replace("infraenvs.agent-install", "example"), "use the kind capm3"},
+		"taken MAC address": {bareMetalHostsPath, replace("c1:01:01", "C1:01:03"), "has the MAC address of worker-3 for the host worker-1"},
 		"another VM":        {bareMetalHostsPath, replace("default.worker-1", "east.worker-1"), "has a host worker-1 for another system, east.worker-1"},
 		"another name":      {bareMetalHostsPath, replace(`name: "worker-1"`, "name: renamed"), "has the VM worker-1 as the host renamed"},
 		"foreign":           {bareMetalHostsPath, replace("# Written by", "# Copied from"), "was not written by snippets"},
 		"empty":             {bareMetalHostsPath, func(string) string { return "" }, "was not written by snippets"},
 		"merge conflict":    {bareMetalHostsPath, replace("spec:", "<<<<<<< HEAD\nspec:"), "baremetalhosts.yaml: "},
 		"wrong type":        {bareMetalHostsPath, replace("online: true", "online: [true]"), "baremetalhosts.yaml: "},
-		"edited Secrets":    {secretsPath, replace("Opaque", "Other"), "secrets.yaml has been edited"},
+		"edited Secrets":    {secretsPath, replace("Opaque", "Other"), "secrets.yaml has been edited, or was not written by snippets; move it away, and snippets writes it again"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, dir, line := writtenPool(t, "hosted")
