@@ -127,8 +127,13 @@ func parseHosts(content []byte) (hosts []writtenHost, err error) {
 		return nil, err
 	}
 	for _, object := range objects {
-		var header struct{ Kind string }
-		if yaml.Unmarshal(object, &header) != nil || header.Kind != bareMetalHostKind {
+		var header struct {
+			Kind string
+			Spec struct{ BMC any }
+		}
+		_ = yaml.Unmarshal(object, &header) // other objects may have any shape
+		// A host with a mistyped kind must not be added a second time.
+		if header.Kind != bareMetalHostKind && header.Spec.BMC == nil {
 			continue
 		}
 		var written writtenHost

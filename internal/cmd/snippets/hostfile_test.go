@@ -104,7 +104,10 @@ func TestDirectoryOfAReleaseGrowsToo(t *testing.T) {
 
 func TestEditsOfTheHostsSurviveGrowth(t *testing.T) {
 	for name, edit := range map[string]func(string) string{
-		"a spare is off":    func(text string) string { return strings.Replace(text, "online: true", "online: false # spare", 1) },
+		"a spare is off": func(text string) string { return strings.Replace(text, "online: true", "online: false # spare", 1) },
+		"mistyped kind": func(text string) string {
+			return strings.Replace(text, "kind: BareMetalHost", "kind: Baremetalhost", 1)
+		},
 		"no final newline":  strings.TrimSpace,
 		"saved on Windows":  func(text string) string { return "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n") },
 		"a host is removed": withoutFirstHost,
@@ -120,6 +123,7 @@ func TestEditsOfTheHostsSurviveGrowth(t *testing.T) {
 			require.Regexp(t, `(?m)^---$`, before+added)
 			require.Equal(t, []string{"BareMetalHost/worker-3"}, objectsIn(t, "#\n"+added).names())
 			require.NotContains(t, warnings, "kept as it is")
+			require.Equal(t, name == "a host is removed", strings.Contains(warnings, "left out worker-0"))
 		})
 	}
 }
