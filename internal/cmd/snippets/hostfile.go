@@ -88,7 +88,7 @@ func (h *host) matchWritten(written *writtenHost) error {
 	case hasName:
 		return fmt.Errorf("has a host %s for another system, %s; give the VM another name", h.Name, address.SystemID)
 	case hasSystem:
-		return fmt.Errorf("has the VM %s as the host %s; select only other VMs with --member", h.Name, written.Metadata.Name)
+		return fmt.Errorf("has the VM %s as the host %q; select only other VMs with --member", h.Name, written.Metadata.Name)
 	case strings.EqualFold(string(written.Spec.Boot.BootMACAddress), h.BootMAC):
 		return fmt.Errorf("has the MAC address of %s for the host %s; give the VM another", h.Name, written.Metadata.Name)
 	}

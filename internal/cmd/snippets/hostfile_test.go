@@ -184,7 +184,7 @@ func TestNothingIsAddedToADirectoryThatIsNotThePools(t *testing.T) {
 		"another kind":      {bareMetalHostsPath, replace("infraenvs.agent-install", "example"), "use the kind capm3"},
 		"taken MAC address": {bareMetalHostsPath, replace("c1:01:01", "C1:01:03"), "has the MAC address of worker-3 for the host worker-1"},
 		"another VM":        {bareMetalHostsPath, replace("default.worker-1", "east.worker-1"), "has a host worker-1 for another system, east.worker-1"},
-		"another name":      {bareMetalHostsPath, replace(`name: "worker-1"`, "name: renamed"), "has the VM worker-1 as the host renamed"},
+		"another name":      {bareMetalHostsPath, replace(`name: "worker-1"`, "name: renamed"), `has the VM worker-1 as the host "renamed"`},
 		"foreign":           {bareMetalHostsPath, replace("# Written by", "# Copied from"), "was not written by snippets"},
 		"empty":             {bareMetalHostsPath, func(string) string { return "" }, "was not written by snippets"},
 		"merge conflict":    {bareMetalHostsPath, replace("spec:", "<<<<<<< HEAD\nspec:"), "baremetalhosts.yaml: "},
