@@ -27,7 +27,7 @@ func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 			r.saveValues(t, text)
 			r.run(t, installCommand.FindString(text))
 			startPods(t)
-			r.run(t, "kubectl apply -f - <<'END'\n"+codeBlocks(readGuide(t, "metal3.md"), "yaml")[0]+"END")
+			r.run(t, poolScript(t))
 			require.Empty(t, installationProblems(t))
 		})
 	}
