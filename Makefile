@@ -393,7 +393,7 @@ push: PLATFORMS = linux/amd64 linux/arm64
 push: dist ## run dist for Linux and push the image as IMAGE:VERSION (needs no container engine)
 	tmp=$$(mktemp -d) && trap 'rm -r "$$tmp"' EXIT && tar -xf 'dist/kubevirt-redfish_$(VERSION)_oci.tar' -C "$$tmp" && \
 		$(call dist-tool,crane) push "$$tmp" '$(IMAGE):$(VERSION)'
-	@printf 'Put this line into your values.yaml:\nimage: {repository: %s, tag: "%s"}\n' '$(IMAGE)' '$(VERSION)'
+	@printf 'Set these values in the section image of your values.yaml:\n  repository: %s\n  tag: "%s"\n' '$(IMAGE)' '$(VERSION)'
 
 .PHONY: image
 image: ## build the container image (needs a container engine)

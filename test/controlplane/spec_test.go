@@ -2,7 +2,9 @@ package controlplane
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -106,7 +108,10 @@ func TestEachFieldHasItsEffect(t *testing.T) {
 
 func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 	e := newEnv(t)
-	e.kubectl("apply", "--namespace=", "--dry-run=server", "-f", "../../manifests/examples").succeeds()
+	examples, err := filepath.Glob("../../manifests/examples/*.yaml")
+	require.NoError(t, err)
+	examples = slices.DeleteFunc(examples, func(name string) bool { return filepath.Base(name) == "values.yaml" }) // for Helm
+	e.kubectl("apply", "--namespace=", "--dry-run=server", "-f", strings.Join(examples, ",")).succeeds()
 	maintenance := func(spec string) string {
 		return "{apiVersion: kubevirt-redfish.io/v1alpha1, kind: HostMaintenance, metadata: {name: m}, spec: {" + spec + "}}"
 	}
