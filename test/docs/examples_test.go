@@ -43,9 +43,6 @@ func TestExamples(t *testing.T) {
 
 // isConfiguration reports whether a YAML block has a top-level key of the configuration file.
 func isConfiguration(t *testing.T, block string) bool {
-	if strings.HasPrefix(block, "# values.yaml\n") { // the chart has the key console too
-		return false
-	}
 	for key := range readSchema(t).Properties {
 		if strings.Contains("\n"+block, "\n"+key+":") {
 			return true

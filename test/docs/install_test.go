@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -8,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"sigs.k8s.io/yaml"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 )
 
 var limitingFlag = regexp.MustCompile(`--set \S*\bcontroller\.(enabled=false|namespaces=\{\w)`)
@@ -16,45 +19,55 @@ var limitingFlag = regexp.MustCompile(`--set \S*\bcontroller\.(enabled=false|nam
 func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 	var checked []string
 	for name, page := range readPages(t) {
+		values := examplevalues.Read(t)
+		for _, preparation := range examplevalues.Preparations(page) {
+			checked = append(checked, name)
+			values = values.Follow(t, preparation)
+			require.True(t, values.IsOn(t, "namespaces") || values.IsOn(t, "server-only"), "%s installs a controller for all namespaces", name)
+		}
 		script := strings.Join(slices.Concat(codeBlocks(page, "sh"), codeBlocks(page, "console")), "")
 		for _, command := range findAll(`(helm (?:install|upgrade .*--install).*)`, strings.ReplaceAll(script, "\\\n", "")) {
-			checked = append(checked, name)
-			startsTheFile := strings.Contains(page, "# values.yaml\nimage:")
-			limitedByFile := strings.Contains(command, "-f values.yaml") && (!startsTheFile || hasLimitingValues(page))
-			restored := strings.Contains(command, "-f backup/values.yaml")
-			if !limitedByFile && !restored && !limitingFlag.MatchString(command) {
-				t.Errorf("%s installs a controller for all namespaces: %s", name, command)
-			}
+			usesValues := strings.Contains(command, examplevalues.Applies) || strings.Contains(command, "-f backup/values.yaml")
+			require.True(t, usesValues || limitingFlag.MatchString(command), "%s installs a controller for all namespaces: %s", name, command)
 		}
 	}
 	require.Contains(t, checked, "README.md")
 }
 
-// The other guides add their values to this file.
-func TestTheFirstValuesFileKeepsTheControllerLimited(t *testing.T) {
-	require.True(t, hasLimitingValues(readSection(t, "docs/guides/install.md", "Deploy")))
-}
-
-func TestREADMEAndGuidesStartFromTheSameValues(t *testing.T) {
-	want := codeBlocks(readSection(t, "docs/guides/install.md", "Deploy"), "yaml")[0]
-	require.Equal(t, want, codeBlocks(readSection(t, "README.md", "Install"), "yaml")[0])
-	onOpenShift := codeBlocks(readSection(t, "docs/installers/openshift.md", "Install the chart"), "yaml")[0]
-	require.Contains(t, strings.Replace(onOpenShift, "openshift-cnv", "kubevirt", 1), want)
-}
-
-func hasLimitingValues(text string) bool {
-	return slices.ContainsFunc(findAll("(?s)(# values.yaml\n.*?)(?:```|EOF)", text), func(block string) bool {
-		var values struct {
-			ManagedNamespaces []string
-			Controller        struct {
-				Enabled    bool
-				Namespaces []string
+func TestGuidesNameExactlyTheSectionsOfTheExampleValues(t *testing.T) {
+	named := map[string]bool{}
+	for name, page := range readPages(t) {
+		if !isForUsers(name) {
+			continue
+		}
+		for _, instruction := range examplevalues.Instructions(page) {
+			for _, section := range instruction.Sections {
+				named[section] = true
 			}
 		}
-		values.Controller.Enabled = true
-		if yaml.Unmarshal([]byte(block), &values) != nil {
-			return false
+		for _, section := range findAll("(?:the|its)\\s+section\\s+`([^`]+)`", page) {
+			named[section] = true
 		}
-		return !values.Controller.Enabled || len(values.Controller.Namespaces)+len(values.ManagedNamespaces) > 0
-	})
+	}
+	require.ElementsMatch(t, examplevalues.Read(t).Sections(), slices.Collect(maps.Keys(named)))
+}
+
+// A reader would paste such a block into values.yaml, where its keys replace those that are there.
+func TestNoGuideShowsAFragmentOfValues(t *testing.T) {
+	var chartValues map[string]any
+	require.NoError(t, yaml.Unmarshal([]byte(readFile(t, "manifests/chart/values.yaml")), &chartValues))
+	for name, page := range readPages(t) {
+		if !isForUsers(name) {
+			continue
+		}
+		for _, key := range findAll(`(?m)^(\w+):`, strings.Join(codeBlocks(page, "yaml"), "")) {
+			require.NotContains(t, chartValues, key, name)
+		}
+		require.NotRegexp(t, `(?m)^(cat .*values\.yaml|cp .*values\.yaml)`, strings.Join(codeBlocks(page, "sh"), ""), "%s overwrites the reader's values", name)
+	}
+}
+
+// isForUsers reports whether a page is the README, a tutorial or a guide.
+func isForUsers(page string) bool {
+	return regexp.MustCompile(`^(README|docs/(tutorials|guides|installers)/.*)\.md$`).MatchString(page)
 }

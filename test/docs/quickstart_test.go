@@ -3,10 +3,13 @@ package docs
 import (
 	"os"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
@@ -20,10 +23,10 @@ func (s server) openTerminal(t *testing.T) tutorial.Shell {
 }
 
 func (s server) followQuickStart(t *testing.T) {
-	steps := tutorial.Parse(t, "README.md", readSection(t, "README.md", "Quick start"))
-	require.Len(t, steps, 5)
-	require.Regexp(t, "^make run ", steps[0].Script)
-	install, refusal, console, ui := steps[1], steps[2], steps[3], steps[4]
+	require.Regexp(t, "^make run .*\nmake test .*\n$", codeBlocks(readFile(t, "README.md"), "sh")[0])
+	steps := tutorial.Parse(t, "README.md", readSection(t, "README.md", "Try the simulator"))
+	require.Len(t, steps, 4)
+	install, refusal, console, ui := steps[0], steps[1], steps[2], steps[3]
 	shell := s.openTerminal(t)
 
 	install.Ignore = regexp.MustCompile(`127\.0\.0\.1:\d+`)
@@ -33,6 +36,15 @@ func (s server) followQuickStart(t *testing.T) {
 	shell.Watch(t, console)
 	ui.Output, ui.Ignore = "...\nhttp://127.0.0.1:1/login/#CODE\n", regexp.MustCompile(`:\d+|#\w+`)
 	shell.Watch(t, ui)
+}
+
+// make test-lab-guides compares the guide with what a cluster prints.
+func TestREADMEShowsAValidControlPlaneAndTheGuidesWaitingDrain(t *testing.T) {
+	section := readSection(t, "README.md", "A control plane, and a drain that waits")
+	require.NoError(t, yaml.UnmarshalStrict([]byte(codeBlocks(section, "yaml")[0]), &v1alpha1.VirtualizedControlPlane{}))
+
+	command, output, _ := strings.Cut(strings.TrimPrefix(codeBlocks(section, "console")[0], "$ "), "\n")
+	require.Contains(t, tutorial.Read(t, root+"/docs/guides/maintain-nodes.md"), tutorial.Step{Script: command + "\n", Output: output})
 }
 
 // followBanner leaves out the last command, which does not end.

@@ -8,16 +8,14 @@ import (
 	"net"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	jsonpatch "gopkg.in/evanphx/json-patch.v4"
-	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
@@ -38,13 +36,14 @@ func TestLabGuidesOperateAnInstallation(t *testing.T) {
 	o.followTroubleshooting(t)
 	o.followMonitor(t)
 	o.followBackUp(t)
-	o.follow(t, tutorial.Guide{Path: "guides/harden.md"})
-	require.Empty(t, installationProblems(t))
+	o.followAddCluster(t)
+	o.followHarden(t)
 
 	instances := []string{"get", "vmi", "-n", guideNamespace, "-o", "jsonpath={.items[*].metadata.uid}"}
 	running := kubectl(t, instances...)
 	require.Len(t, strings.Fields(running), 1+len(guideMembers))
-	o.follow(t, tutorial.Guide{Path: "guides/upgrade.md"})
+	o.setValues(t, o.values(t).Replace(t, "1a2b3c4d", "5e6f7a8b"))
+	o.follow(t, tutorial.Guide{Path: "guides/upgrade.md", Before: map[string]func(){"kubevirt-redfish doctor": func() { o.requireEverySetting(t) }}})
 	require.Equal(t, running, kubectl(t, instances...), "no VM has restarted")
 }
 
@@ -115,14 +114,15 @@ func (o *operatorDesk) followExpose(t *testing.T) {
 			o.retry(t, "curl -f --cacert stored.crt https://"+guideHost+"/redfish")
 		}},
 	})
-	o.mergeValues(t, "tls: null") // the other guides use the generated certificate
+	o.setValues(t, o.values(t).Off(t, "own-certificate")) // the next guides show the generated certificate
 }
 
 func (o *operatorDesk) followUsers(t *testing.T) {
 	t.Helper()
 	useOwnHash := func() {
 		o.run(t, "kubevirt-redfish hash-password < password > hash")
-		o.write(t, "values.yaml", generatedSecret.ReplaceAllLiteralString(o.read(t, "values.yaml"), strings.TrimSpace(o.read(t, "hash"))))
+		values := o.values(t)
+		o.setValues(t, values.Replace(t, generatedSecret.FindString(string(values)), strings.TrimSpace(o.read(t, "hash"))))
 	}
 	awaitLogin := func() {
 		bmcAccess{Address: guideBMCAddress("vm-1"), Username: "vm-1", Password: readSecret(t, guideNamespace, "vm-1-bmc")["password"]}.connect(t)
@@ -181,6 +181,59 @@ func (o *operatorDesk) followBackUp(t *testing.T) {
 	require.Equal(t, before, secrets())
 }
 
+func (o *operatorDesk) followAddCluster(t *testing.T) {
+	t.Helper()
+	t.Cleanup(func() { kubectl(t, "delete", "namespace", "cp2", "--ignore-not-found") })
+	o.setValues(t, o.values(t).Replace(t, "managedNamespaces: [cp1]", "managedNamespaces: [cp1, cp2]"))
+	o.follow(t, tutorial.Guide{Path: "guides/add-cluster.md"})
+	o.run(t, `kubectl create -n cp2 -f manifests/examples/minimal.yaml
+		kubectl wait vcp/prod -n cp2 --for=condition=Provisioned --timeout=5m
+		kubectl delete vcp prod -n cp2
+		kubectl create configmap iso-ca -n cp2 --from-file=ca.crt`)
+}
+
+// followHarden also returns to the certificate of expose.md, whose Secret was lost in back-up.md.
+func (o *operatorDesk) followHarden(t *testing.T) {
+	t.Helper()
+	o.run(t, "kubectl create secret tls bmc-tls -n kubevirt-redfish --cert=tls.crt --key=tls.key")
+	o.setValues(t, o.values(t).On(t, "own-certificate"))
+	o.follow(t, tutorial.Guide{Path: "guides/harden.md"})
+	require.Empty(t, installationProblems(t))
+
+	const mayReadSecrets = "kubectl auth can-i get secrets -n cp2 --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish"
+	o.run(t, mayReadSecrets)
+	o.applyValues(t, o.values(t).On(t, "no-secrets").Replace(t, "namespaces: [cp1]", "namespaces: [cp2]").Replace(t, "[cp1, cp2]", "[cp1]"))
+	o.retry(t, "! "+mayReadSecrets)
+	require.Empty(t, installationProblems(t))
+}
+
+// requireEverySetting asks the running server for what each of the guides has set up.
+func (o *operatorDesk) requireEverySetting(t *testing.T) {
+	t.Helper()
+	const (
+		// Every request shows that the address and the certificate of expose.md are in use.
+		curl      = `curl -sS --cacert ca.crt --fail-with-body `
+		root      = " https://" + guideHost + "/redfish/v1"
+		system    = root + "/Systems/cp1.vm-1"
+		installer = `-u "installer:$(cat password)"`
+	)
+	admin := "-u admin:" + readSecret(t, markers.Product, "kubevirt-redfish-admin")["password"]
+	for setting, script := range map[string]string{
+		"users":             curl + installer + system,
+		"a VM's password":   curl + "-u vm-1:" + readSecret(t, guideNamespace, "vm-1-bmc")["password"] + system,
+		"tokens":            curl + `-H "Authorization: Bearer $(kubectl create token ci -n cp1 --audience kubevirt-redfish)"` + system,
+		"another namespace": curl + admin + root + "/Chassis/cp2",
+		"monitoring":        "kubectl get servicemonitor kubevirt-redfish -n kubevirt-redfish",
+		"tls-1.3":           "! " + curl + "--tls-max 1.2" + root,
+		"no consoles":       curl + admin + system + " | jq -e '.GraphicalConsole.ServiceEnabled != true'",
+		"iso-sources": "(! " + curl + admin + system + `/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia --json '{"Image": "http://other.example.com/a.iso"}') |
+			grep -i 'allow'`,
+	} {
+		t.Run(setting, func(t *testing.T) { o.run(t, script) })
+	}
+	require.Contains(t, readSecret(t, markers.Product, "kubevirt-redfish-secret")["config.yaml"], "cert_config_map: iso-ca")
+}
+
 // operatorDesk is a reader who keeps a values.yaml. It also does the work of the kubelet and of OpenShift's router.
 type operatorDesk struct {
 	*reader
@@ -200,46 +253,40 @@ func newOperatorDesk(t *testing.T) *operatorDesk {
 	plainHelm, err := harness.Helm()
 	require.NoError(t, err)
 	r.run(t, fmt.Sprintf(`ln -sf %q "${PATH%%%%:*}/helm"`, plainHelm))
-	r.write(t, "values.yaml", "{}")
 	return &operatorDesk{reader: r, shell: tutorial.Shell{Dir: r.Dir, Env: r.Env, Variables: filepath.Join(t.TempDir(), "variables")}}
 }
 
-// follow runs a page under docs. Each command that reads values.yaml first gets the page's next block of values, and
-// the pods restart whenever Helm changes the installation.
+// follow runs a page under docs. Before each command that reads values.yaml, it turns sections on and off as the page
+// says. The pods restart whenever Helm changes the installation.
 func (o *operatorDesk) follow(t *testing.T, g tutorial.Guide) {
 	t.Helper()
 	page := readGuide(t, "../"+g.Path)
-	values := slices.DeleteFunc(codeBlocks(page, "yaml"), func(block string) bool { return !strings.HasPrefix(block, "# values.yaml\n") })
+	preparations := examplevalues.Preparations(page)
 	hooks := map[string]func(){"": func() { o.start(t) }}
 	script := strings.Join(codeBlocks(page, "sh"), "")
 	for _, command := range regexp.MustCompile(`helm (install|upgrade|rollback|uninstall)`).FindAllString(script, -1) {
 		hooks[command] = func() { o.stop(t) }
 	}
-	if len(values) > 0 {
-		hooks["-f values.yaml"] = func() {
-			require.NotEmpty(t, values, "%s has too few blocks of values", g.Path)
-			o.mergeValues(t, values[0])
-			values = values[1:]
+	if len(preparations) > 0 {
+		hooks[examplevalues.Applies] = func() {
+			o.setValues(t, o.values(t).Follow(t, preparations[0]))
+			preparations = preparations[1:]
 		}
 	}
 	maps.Copy(hooks, g.Before) // hooks run in the order of their keys
 	g.Path, g.Before, g.Ignore = "../../docs/"+g.Path, hooks, generatedSecret
 	o.shell.Follow(t, g)
-	require.Empty(t, values, "no command of %s applies these values", g.Path)
+	require.Empty(t, preparations, "a command of %s has not run", g.Path)
 	o.start(t)
 }
 
-func (o *operatorDesk) mergeValues(t *testing.T, values string) {
+// applyValues runs the manual's helm command for a change that no page shows being applied.
+func (o *operatorDesk) applyValues(t *testing.T, values examplevalues.File) {
 	t.Helper()
-	current, err := yaml.YAMLToJSON([]byte(o.read(t, "values.yaml")))
-	require.NoError(t, err)
-	patch, err := yaml.YAMLToJSON([]byte(values))
-	require.NoError(t, err)
-	merged, err := jsonpatch.MergePatch(current, patch)
-	require.NoError(t, err)
-	text, err := yaml.JSONToYAML(merged)
-	require.NoError(t, err)
-	o.write(t, "values.yaml", string(text))
+	o.setValues(t, values)
+	o.stop(t)
+	o.run(t, installCommand.FindString(readGuide(t, "../guides/install.md")))
+	o.start(t)
 }
 
 // retry runs a shell command until it succeeds.

@@ -24,12 +24,12 @@ const (
 // stage is an installation as the guide makes it, with an ISO on a self-signed server, as Ironic has.
 type stage struct{ iso, caFile string }
 
-func newStage(t *testing.T, moreValues string) stage {
+func newStage(t *testing.T, moreSections ...string) stage {
 	t.Helper()
 	r := newReader(t)
 	prepare, _, _ := splitAtSection(t, "openshift.md", "Create the members")
 	r.saveValues(t, prepare)
-	r.write(t, "values.yaml", r.read(t, "values.yaml")+moreValues)
+	r.setValues(t, r.values(t).On(t, moreSections...))
 	r.follow(t, prepare)
 	images := serveSelfSigned(t, installerImage)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: images.Certificate().Raw})
@@ -99,7 +99,7 @@ func configureKubeVirt(t *testing.T, key, value string) {
 
 func TestLabGuidesRehearsal(t *testing.T) {
 	prepareForGuides(t)
-	s := newStage(t, "")
+	s := newStage(t)
 
 	t.Run("passes beside members without touching them", func(t *testing.T) {
 		plant(t, fmt.Sprintf(rehearsedManifest, "deletionPolicy: Delete"))
@@ -173,7 +173,7 @@ func TestLabGuidesRehearsal(t *testing.T) {
 
 func TestLabGuidesRehearsalNamesAMissingImporter(t *testing.T) {
 	prepareForGuides(t)
-	report := newStage(t, "importer: {enabled: false}\n").rehearse(t, 3, "")
+	report := newStage(t, "no-importer").rehearse(t, 3, "")
 	require.Regexp(t, `Failed +rehearsal-insert: .*built-in importer`, report)
 }
 
@@ -181,7 +181,7 @@ func TestLabGuidesRehearsalNamesAMissingImporter(t *testing.T) {
 func TestLabGuidesRehearsalNamesAMissingSerialLog(t *testing.T) {
 	prepareForGuides(t)
 	configureKubeVirt(t, "virtualMachineOptions", "{disableSerialConsoleLog: {}}")
-	s := newStage(t, "")
+	s := newStage(t)
 	require.Regexp(t, `NotChecked +rehearsal-firmware: .*serial console log.*\n +fix: .*logSerialConsole(?s:.*)\nWarning +rehearsal-reboot: .*disableSerialConsoleLog`, s.rehearse(t, 0, ""))
 	require.Regexp(t, allStepsPassed, s.rehearse(t, 0, "template: {spec: {domain: {devices: {logSerialConsole: true}}}}"), "the fix works")
 }

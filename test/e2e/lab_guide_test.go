@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	profiles "github.com/kubevirt-redfish/kubevirt-redfish/test/internal/platform"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
@@ -30,6 +31,7 @@ const (
 	guideNamespace, guideHost = "cp1", "redfish.example.com"
 	// appliedFile holds what was last piped to oc.
 	appliedFile         = "applied.yaml"
+	valuesFile          = "values.yaml"
 	waitForInstallation = "kubectl wait vcp/prod -n cp1 --for=condition=Installing=false --timeout=10m"
 )
 
@@ -71,12 +73,20 @@ var labAdaptations = strings.NewReplacer(
 	"--iso ./workers/", "--iso http://images.example.com/",
 )
 
-var valuesBlock = regexp.MustCompile("(?s)(# values.yaml\n.*?)(?:```|EOF)")
-
-// saveValues saves the first values.yaml of a page, with the lab's namespaces.
+// saveValues saves the example values, with the sections that a page turns on before it installs the chart.
 func (r *reader) saveValues(t *testing.T, page string) {
 	t.Helper()
-	r.write(t, "values.yaml", strings.NewReplacer("openshift-cnv", "kubevirt", "[demo]", "["+guideNamespace+"]").Replace(valuesBlock.FindStringSubmatch(page)[1]))
+	r.setValues(t, examplevalues.Read(t).Follow(t, examplevalues.Preparations(page)[0]))
+}
+
+func (r *reader) values(t *testing.T) examplevalues.File {
+	t.Helper()
+	return examplevalues.File(r.read(t, valuesFile))
+}
+
+func (r *reader) setValues(t *testing.T, values examplevalues.File) {
+	t.Helper()
+	r.write(t, valuesFile, string(values))
 }
 
 func splitAtSection(t *testing.T, page, heading string) (before, section, after string) {

@@ -14,6 +14,7 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -27,7 +28,9 @@ func TestTraefikServesTheIngressWithTheManualsRecipe(t *testing.T) {
 	c := newCluster(t)
 	recipe := c.between(c.read("docs/guides/expose.md"), "\n### Traefik\n", "\n## ")
 	c.startTraefik()
-	b := c.install("ingress", c.between(recipe, "```yaml\n", "```")+"console: {enabled: true}")
+	values := examplevalues.Read(t).Follow(t, recipe).Off(t, "namespaces").
+		Replace(t, "type: Route", "type: Ingress").Replace(t, "ingressClassName: nginx", "ingressClassName: traefik")
+	b := c.install("ingress", string(values))
 	c.shell.Run(c, "bash", "-euo", "pipefail", "-c", c.between(recipe, "```sh\n", "```"))
 	c.apply("ingress", c.tutorialVM("node-1"))
 

@@ -24,7 +24,7 @@ import (
 
 // The names in the tutorial. The release is in a namespace of its own name.
 const (
-	tutorialNamespace = "demo"
+	tutorialNamespace = "cp1"
 	tutorialRelease   = "kubevirt-redfish"
 )
 
@@ -33,7 +33,7 @@ var oneInstallation = []string{"boot installer bios", "installed", "boot system 
 const followLoginLink = `
 read -r link < <(kubevirt-redfish ui --no-browser)
 token=$(curl -sSf --noproxy '*' -X POST -H "X-Login-Code: ${link#*#}" "$link" | grep -oP '"token":"\K[^"]+')
-curl -sSf --noproxy '*' -H "X-Auth-Token: $token" "${link%/login*}/redfish/v1/Systems/demo.vm-1" | grep -o '"PowerState":"\w*"'
+curl -sSf --noproxy '*' -H "X-Auth-Token: $token" "${link%/login*}/redfish/v1/Systems/cp1.vm-1" | grep -o '"PowerState":"\w*"'
 `
 
 const searchReport = `
