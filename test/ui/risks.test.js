@@ -190,7 +190,7 @@ async function throughPage({ action, flag }, { t, name, image, risk, assertUncha
   await dialog.getByText(risk.Message).waitFor();
   for (const box of await dialog.locator('input[required]').all()) await box.check();
   if (flag) {
-    const box = dialog.getByLabel(risk.Consent ?? '', { exact: true });
+    const box = dialog.getByLabel(`I accept the risk: ${risk.Consent}`, { exact: true });
     await box.uncheck();
     await button(dialog, actions[action].confirms).click();
     await assertUnchanged();

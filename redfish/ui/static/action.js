@@ -3,7 +3,7 @@ import { request } from './api.js';
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { stableId, systemUri } from './redfish.js';
-import { consentBoxes, hasNewRisk, riskNotices, risksOf } from './risk.js';
+import { hasNewRisk, riskNotices, risksOf } from './risk.js';
 import { systemCount } from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
@@ -36,11 +36,10 @@ export async function confirmAction(action, ids, signal) {
     const { question, content, post } = action.propose(systems, ids.length === 1 ? ids[0] : systemCount(ids.length));
     const confirmed = await confirm(
       { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal },
-      isRepeat && el('p', {}, 'Nothing was sent yet, because there is a new risk since you were asked.'),
+      isRepeat && el('p', {}, 'Nothing has been done yet, because the risks changed while the dialog was open.'),
       ids.length > 1 && el('p', { class: 'muted' }, systems.map(stableId).join(', ')),
       riskNotices(risks, ids.length > 1),
       content,
-      consentBoxes(risks),
     );
     if (!confirmed) return [];
     if (action.kind) systems = await readSystems(ids);

@@ -4,7 +4,7 @@ import { el, render } from './dom.js';
 import { firmwareSetting, secureBootSetting } from './firmware.js';
 import { isoForm } from './iso.js';
 import { mediaDevice } from './media.js';
-import { consentBoxes, overrideRisks, riskNotices } from './risk.js';
+import { overrideRisks, riskNotices } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -62,7 +62,6 @@ async function confirmOverride(boot, { snapshot }, signal) {
     { title: `Set the boot override to ${text}?`, action: 'Save', danger: true, signal },
     ui.notice('Warning', 'The next start uses it, even one after a crash.'),
     riskNotices(risks, false),
-    consentBoxes(risks),
   );
 }
 

@@ -3,7 +3,7 @@ import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { stableId, systemUri } from './redfish.js';
-import { consentBoxes, riskNotices, risksOf } from './risk.js';
+import { riskNotices, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -44,9 +44,8 @@ async function insert(device, machine, signal) {
     ),
     medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
     risks.length > 0 && ui.notice('Warning', 'The next start boots this image.'),
-    ...riskNotices(risks, false),
     ...image.fields,
-    ...consentBoxes(risks),
+    riskNotices(risks, false),
   ];
   if (!(await confirm({ title: `Insert into the ${medium.Name}`, action: 'Insert', signal }, content))) return;
   const body = { ...image.read(), Oem: { KubeVirt: { Replace: medium.Inserted } } }; // only what the dialog has announced

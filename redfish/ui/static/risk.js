@@ -51,25 +51,55 @@ export function overrideRisks(target, system) {
 
 /** @param {Found[]} current @param {Found[]} shown */
 export function hasNewRisk(current, shown) {
-  /** @param {Found} a @param {Found} b */
-  const isSame = (a, b) => a.Id === b.Id && a.system === b.system && a.Consent === b.Consent;
-  return current.some((risk) => !shown.some((other) => isSame(risk, other)));
+  return current.some((risk) => !shown.some((other) => covers(other, risk)));
 }
 
-/** Returns one notice for the systems that share a text. @param {Found[]} risks @param {boolean} withNames */
+/** @param {Found} shown @param {Found} risk */
+function covers(shown, risk) {
+  const isSameRisk = shown.Id === risk.Id && shown.system === risk.system && shown.Consent === risk.Consent;
+  // The user accepts a message, and a new one may name another disk.
+  const needsNewConsent = Boolean(risk.Consent) && shown.Message !== risk.Message;
+  return isSameRisk && !needsNewConsent;
+}
+
+/**
+ * Returns the risks that need consent, and then the mere warnings. A dialog cannot be confirmed until the box in each
+ * of the former is ticked.
+ * @param {Found[]} risks @param {boolean} withNames
+ */
 export function riskNotices(risks, withNames) {
+  if (risks.length === 0) return null;
+  const consents = distinct(risks.flatMap((risk) => risk.Consent || []));
+  const toAccept = consents.map((consent) => {
+    const same = risks.filter((risk) => risk.Consent === consent);
+    return consentNotice(consent, paragraphs(same, withNames));
+  });
+  const others = risks.filter((risk) => !risk.Consent);
+  const warnings = paragraphs(others, withNames).map((text) => ui.notice('Warning', text));
+  const which = consents.length === 1 ? 'this risk' : `these ${consents.length} risks`;
+  const intro = consents.length > 0 && el('p', {}, `To go ahead, you must accept ${which}.`);
+  return el('div', { class: 'stack tight' }, intro, toAccept, warnings);
+}
+
+/** Returns one paragraph for the systems that share a text. @param {Found[]} risks @param {boolean} withNames */
+function paragraphs(risks, withNames) {
   const textOf = (/** @type {Found} */ { Message, Resolution = '' }) => `${Message} ${Resolution}`.trim();
   return distinct(risks.map(textOf)).map((text) => {
-    const same = risks.filter((risk) => textOf(risk) === text);
-    const names = withNames && `${same.map((risk) => risk.system).join(', ')}: `;
-    return ui.notice(same[0].Consent ? 'Critical' : 'Warning', names, text);
+    const systems = risks.filter((risk) => textOf(risk) === text).map((risk) => risk.system);
+    return el('p', {}, withNames && `${systems.join(', ')}: `, text);
   });
 }
 
-/** Returns boxes without whose ticks a dialog cannot be confirmed. @param {Found[]} risks */
-export function consentBoxes(risks) {
-  const labels = distinct(risks.flatMap((risk) => risk.Consent ?? []));
-  return labels.map((label) => ui.checkField(label, el('input', { type: 'checkbox', required: true })));
+/**
+ * As a visible label, a consent such as "Overwrite any data on the disks" would read like an option that does so. It
+ * only tells the boxes apart for a screen reader, which also gets the texts that the box accepts.
+ * @param {string} consent @param {HTMLElement[]} texts
+ */
+function consentNotice(consent, texts) {
+  const id = `risk-${encodeURIComponent(consent)}`;
+  const name = `I accept the risk: ${consent}`;
+  const box = el('input', { type: 'checkbox', required: true, 'aria-label': name, 'aria-describedby': id });
+  return ui.notice('Critical', el('div', { id, class: 'stack tight' }, texts), ui.checkField('I accept', box));
 }
 
 /** @param {string[]} texts */
