@@ -107,10 +107,8 @@ describe('control planes', { concurrency: 2 }, () => {
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without this member/);
     await consent(page, 'Force off');
     await alert(page, /accepted.*quorum/).waitFor();
-    await page
-      .getByRole('status', { name: 'Control plane' })
-      .filter({ hasText: /Phase Off.*Quorum lost/ })
-      .waitFor();
+    await power(page, 'Off').waitFor();
+    await page.getByRole('status', { name: 'Control plane' }).getByText('Quorum lost').waitFor();
     await link(page, 'warn').click();
     await page.getByRole('table').getByText('Quorum lost, 1 of 3 healthy').waitFor();
     await row(page, 'cp1.warn-1').getByText('Healthy').waitFor();
@@ -155,7 +153,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await page.getByText('Quorum lost, 1 of 3 healthy').waitFor();
 
     await box(page, 'cp1/sum').check();
-    await page.getByRole('cell', { name: 'Off', exact: true }).nth(3).waitFor(); // power and phase of both
+    await page.getByRole('cell', { name: 'Off', exact: true }).nth(1).waitFor();
     await press(page, 'Restart');
     await page.getByRole('dialog', { name: 'Restart cp1.sum-2?' }).waitFor();
   });

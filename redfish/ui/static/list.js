@@ -10,7 +10,6 @@ import * as ui from './widgets.js';
 /** @typedef {import('./fleet.js').Row} Row */
 
 const pageSize = 50;
-const columns = ['System', 'Power', 'Health', 'Phase', 'Node', 'Addresses', 'Media'];
 
 /** The fragment of the list as it was last shown, with its search, order and page. */
 export let listRoute = '#/';
@@ -101,13 +100,30 @@ function emptyState(total, query) {
     : ui.placeholder('No matching systems', ui.muted(`Nothing matches “${query}”.`));
 }
 
+/** Leaves out the columns that would be empty for every system. @param {Fleet} fleet */
+function columnsOf({ rows, order }) {
+  const hasProblems = rows?.some((row) => row.system.Status.Health !== 'OK');
+  const showsHealth = hasProblems || order.endsWith('Health'); // its heading is the way to undo that order
+  const hasMembers = rows?.some((row) => row.group);
+  return [
+    'System',
+    'Power',
+    ...(showsHealth ? ['Health'] : []),
+    ...(hasMembers ? ['Phase'] : []),
+    'Node',
+    'Addresses',
+    'Media',
+  ];
+}
+
 /** @param {Row[]} shown @param {Row[]} found @param {Fleet} fleet @param {() => void} onSort */
 function systemTable(shown, found, fleet, onSort) {
-  const hasMembers = Boolean(fleet.rows?.some((row) => row.group));
-  const cells = columns.filter((name) => hasMembers || name !== 'Phase').map((name) => columnHead(name, fleet, onSort));
+  const columns = columnsOf(fleet);
+  const isGrouped = columns.includes('Phase') && !fleet.order;
+  const cells = columns.map((name) => columnHead(name, fleet, onSort));
   cells[0].prepend(selectBox('Select all on this page', shown));
-  const rows = () => shown.map((row) => systemRow(row, fleet, hasMembers));
-  const bodies = hasMembers && !fleet.order ? groupedBodies(shown, found, fleet) : el('tbody', {}, rows());
+  const rows = () => shown.map((row) => systemRow(row, fleet, columns));
+  const bodies = isGrouped ? groupedBodies(shown, found, fleet, columns) : el('tbody', {}, rows());
   const table = el(
     'table',
     { class: 'systems', 'aria-label': 'Systems' },
@@ -128,20 +144,20 @@ function columnHead(name, fleet, onSort) {
   return el('th', { scope: 'col', 'data-key': name, 'aria-sort': direction }, content);
 }
 
-/** @param {Row[]} shown @param {Row[]} found @param {Fleet} fleet */
-function groupedBodies(shown, found, fleet) {
+/** @param {Row[]} shown @param {Row[]} found @param {Fleet} fleet @param {string[]} columns */
+function groupedBodies(shown, found, fleet, columns) {
   /** @type {Map<string, number>} */
   const sizes = new Map();
   for (const { group } of found) sizes.set(group, (sizes.get(group) ?? 0) + 1);
   return [...new Set(shown.map((row) => row.group))].map((group) => {
     const rows = shown.filter((row) => row.group === group);
-    const cells = rows.map((row) => systemRow(row, fleet, true));
-    return el('tbody', { 'data-key': group }, groupRow(rows, sizes.get(group) ?? 0, fleet), cells);
+    const cells = rows.map((row) => systemRow(row, fleet, columns));
+    return el('tbody', { 'data-key': group }, groupRow(rows, sizes.get(group) ?? 0, fleet, columns), cells);
   });
 }
 
-/** @param {Row[]} rows Those of one group that are shown. @param {number} size @param {Fleet} fleet */
-function groupRow(rows, size, fleet) {
+/** @param {Row[]} rows Those of one group that are shown. @param {number} size @param {Fleet} fleet @param {string[]} columns */
+function groupRow(rows, size, fleet, columns) {
   const [namespace, name = 'Other systems'] = rows[0].group.split('/');
   const detail = namespace ? `Control plane in ${namespace} · ${ui.systemCount(size)}` : ui.systemCount(size);
   const title = el(
@@ -164,8 +180,8 @@ function groupRow(rows, size, fleet) {
   return el('tr', {}, el('th', { scope: 'rowgroup', colspan: columns.length }, content));
 }
 
-/** @param {Row} row @param {Fleet} fleet @param {boolean} withPhase */
-function systemRow(row, fleet, withPhase) {
+/** @param {Row} row @param {Fleet} fleet @param {string[]} columns */
+function systemRow(row, fleet, columns) {
   const { system, group } = row;
   const id = stableId(system);
   const name = el(
@@ -176,7 +192,7 @@ function systemRow(row, fleet, withPhase) {
   );
   const cell = (/** @type {import('./dom.js').Child} */ value) => el('td', {}, ui.orDash(value));
   const member = fleet.members.get(system.Id);
-  const phase = member ? phaseState(member, system.Status.Health) : unread(member);
+  const phase = member ? phaseState(member, system) : unread(member);
   const media = mediaText(fleet.media.get(system.Id));
   const boot = bootState(fleet.boots.get(id));
   return el(
@@ -184,8 +200,8 @@ function systemRow(row, fleet, withPhase) {
     { 'data-key': id },
     name,
     cell(ui.powerState(system.PowerState)),
-    cell(ui.healthState(system.Status.Health)),
-    withPhase && el('td', { class: 'phase' }, ui.orDash(group && phase)),
+    columns.includes('Health') && el('td', { class: 'health' }, ui.orDash(ui.healthState(system.Status.Health))),
+    columns.includes('Phase') && el('td', { class: 'phase' }, ui.orDash(group && phase)),
     cell(system.Oem.KubeVirt.Node),
     cell(addressLines(system.Oem.KubeVirt)),
     cell(boot ? el('div', {}, media && el('div', {}, media), boot) : media),

@@ -27,7 +27,7 @@ export const logsTab = loadedTab('the logs', async (id) => {
 
 /** @param {Entry} entry */
 function eventCells({ Severity, MessageId, Message }) {
-  return [healthState(Severity), MessageId, Message];
+  return [healthState(Severity) ?? 'Normal', MessageId, Message];
 }
 
 /** @param {Entry} entry */

@@ -24,12 +24,14 @@ const quorumStates = {
   Unknown: ['Quorum unknown', 'warning'],
 };
 
-/**
- * A member can pass its checks while its system is critical, as when a disk is being deleted.
- * @param {Member} member @param {string | null} [systemHealth]
- */
-export function phaseState({ Phase }, systemHealth) {
-  if (Phase === 'Healthy' && systemHealth === 'Critical') return ui.state('At risk', 'warning');
+/** The phases that say no more than a power state. @type {Record<string, string | undefined>} */
+const powerOfPhase = { Off: 'Off', Pending: 'PoweringOn', Stopping: 'PoweringOff' };
+
+/** Returns null if the phase only repeats the power state. @param {Member} member @param {import('./redfish.js').Summary} system */
+export function phaseState({ Phase }, { PowerState, Status }) {
+  if (powerOfPhase[Phase] === PowerState) return null;
+  // A member can pass its checks while its system is critical, as when a disk is being deleted.
+  if (Phase === 'Healthy' && Status.Health === 'Critical') return ui.state('At risk', 'warning');
   return ui.state(Phase, phaseTones[Phase] ?? 'warning');
 }
 
@@ -48,8 +50,8 @@ export function memberLine(system) {
   return el(
     'div',
     { class: 'toolbar wide', role: 'status', 'aria-label': 'Control plane', 'data-key': 'member' },
-    el('span', {}, el('span', { class: 'muted' }, 'Member of '), link),
-    el('span', {}, el('span', { class: 'muted' }, 'Phase '), phaseState(Member, system.Status.Health)),
+    ui.labeled('Member of the control plane', link),
+    ui.labeled('Phase', phaseState(Member, system)),
     quorumState(Member),
   );
 }

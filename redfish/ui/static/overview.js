@@ -18,6 +18,15 @@ const conditionTexts = {
   'RestartRequired=True': 'The VM has changes that apply at its next start.',
 };
 
+/** The values of a VM's printableStatus that say no more than a power state. @type {Record<string, string | undefined>} */
+const powerOfStatus = {
+  Running: 'On',
+  Stopped: 'Off',
+  Paused: 'Paused',
+  Starting: 'PoweringOn',
+  Stopping: 'PoweringOff',
+};
+
 const networkCard = loadedTab('the addresses', async (id) => {
   const nics = await readMembers(`${systemUri(id)}/EthernetInterfaces`);
   const code = (/** @type {string | null} */ text) => text && el('code', {}, text);
@@ -51,10 +60,11 @@ function summaryCard({ system, media }) {
   const vm = system.Oem.KubeVirt;
   const cpus = system.ProcessorSummary.LogicalProcessorCount;
   const memory = system.MemorySummary.TotalSystemMemoryGiB;
+  const repeatsPower = powerOfStatus[vm.PrintableStatus ?? ''] === system.PowerState;
   const values = {
     'Virtual machine': `${vm.Namespace}/${vm.Name}`,
     'Control plane': vm.ControlPlane,
-    Status: vm.PrintableStatus,
+    ...(!repeatsPower && { 'KubeVirt status': vm.PrintableStatus }),
     Node: vm.Node,
     'Run strategy': vm.RunStrategy,
     'Last reset': ui.time(system.LastResetTime),

@@ -94,8 +94,8 @@ function absentState(id, { error, refresh }) {
 /** @param {Snapshot} snapshot @param {Machine} machine @param {AbortSignal} signal */
 function title(snapshot, machine, signal) {
   const { Id, PowerState, Status } = snapshot.system;
-  const power = el('span', {}, el('span', { class: 'muted' }, 'Power '), ui.powerState(PowerState));
-  const health = el('span', {}, el('span', { class: 'muted' }, 'Health '), ui.healthState(Status.Health));
+  const power = ui.labeled('Power', ui.powerState(PowerState));
+  const health = ui.labeled('Health', ui.healthState(Status.Health));
   const states = el('div', { class: 'toolbar wide', role: 'status', 'aria-label': 'State' }, power, health);
   const back = el('a', { href: listRoute }, '← Systems');
   const name = el('div', { class: 'toolbar wide' }, back, el('h1', {}, Id), states);

@@ -28,8 +28,9 @@ export function powerState(power) {
   return state(powerText(power), power ? powerStates[power][1] : '');
 }
 
-/** @param {Health | null | undefined} health */
+/** Returns null for "OK", which a VM also has while it is off or its guest is broken. @param {Health | null | undefined} health */
 export function healthState(health) {
+  if (health === 'OK') return null;
   return state(health ?? 'Unknown', health ? healthTones[health] : '');
 }
 
@@ -57,6 +58,11 @@ export function placeholder(title, ...content) {
 export function failure(title, error, retry) {
   const button = el('button', { type: 'button', 'data-key': 'retry', onclick: retry }, 'Try again');
   return placeholder(title, muted(errorText(error)), button);
+}
+
+/** Returns the value after its name, or null without a value. @param {string} name @param {Child} value */
+export function labeled(name, value) {
+  return value ? el('span', {}, el('span', { class: 'muted' }, `${name} `), value) : null;
 }
 
 /** @param {string} text */
