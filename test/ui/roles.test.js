@@ -94,8 +94,13 @@ async function overview(page, { name, operates }) {
   await card(page, 'Conditions').getByText('move to another node').waitFor();
   assert.doesNotMatch(await page.getByRole('main').innerText(), /LiveMigratable/);
   const isDecoded = (/** @type {HTMLImageElement} */ image) => image.naturalWidth > 0;
-  if (operates) await eventually(async () => assert.ok(await page.locator('.preview img').evaluate(isDecoded)));
-  else await card(page, 'Screen').getByText('needs the Operator role').waitFor();
+  if (operates) {
+    await button(page, 'Show preview').click();
+    await eventually(async () => assert.ok(await page.locator('.preview img').evaluate(isDecoded)));
+  } else {
+    await card(page, 'Screen').getByText('the Operator role').waitFor();
+    assert.equal(await button(page, 'Show preview').count(), 0);
+  }
   const shown = () =>
     page.getByRole('group', { name: 'Power' }).getByRole('button', { disabled: !operates }).allTextContents();
   assert.deepEqual(await shown(), ['Shut down', 'Power']);

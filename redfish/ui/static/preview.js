@@ -1,4 +1,5 @@
-// The picture of the screen on the overview. Screenshots take the console from nobody.
+// The picture of the screen on the overview. The server audits every look at a screen, so the picture waits until the
+// user asks for it. Otherwise each visit would add two entries to the audit log.
 import { connect } from './console/connection.js';
 import { el, render } from './dom.js';
 import { hasGuest, stableId } from './redfish.js';
@@ -10,6 +11,9 @@ export function screenPreview(panel, machine, signal) {
   const link = el('a', { hidden: true }, image);
   const note = ui.muted('');
   const frame = el('div', {}, link, note);
+  const button = el('button', { type: 'button', onclick: toggle });
+  const toolbar = el('div', {}, button);
+  let isWanted = false;
   /** @type {AbortController | undefined} */
   let connection;
   /** Shows text instead of the picture, so that an old one does not pass for the current one. @param {string} text */
@@ -17,24 +21,30 @@ export function screenPreview(panel, machine, signal) {
     link.hidden = text !== '';
     render(note, text);
   }
+  function toggle() {
+    isWanted = !isWanted;
+    update();
+  }
   function update() {
     if (!machine.snapshot) return;
     const { system } = machine.snapshot;
     const obstacle = whyNoPicture(machine.snapshot);
     link.href = `#/systems/${stableId(system)}/screen`;
-    frame.classList.toggle('preview', !obstacle);
+    frame.classList.toggle('preview', isWanted && !obstacle);
+    toolbar.hidden = Boolean(obstacle) && !isWanted;
+    render(button, isWanted ? 'Hide preview' : 'Show preview');
     // A hidden tab gives up its connection, which would keep the session alive and count against the user's limit.
-    if (obstacle || document.hidden) {
+    if (!isWanted || obstacle || document.hidden) {
       connection?.abort();
       connection = undefined;
-      say(obstacle);
+      say(obstacle || 'The preview shows what is on the VM’s screen. The audit log records that you have looked.');
     } else if (!connection) {
       connection = new AbortController();
       watch(system.Oem.KubeVirt.ScreenshotURI ?? '', image, say, AbortSignal.any([signal, connection.signal]));
     }
   }
   document.addEventListener('visibilitychange', update, { signal });
-  panel.append(ui.card('Screen', frame));
+  panel.append(ui.card('Screen', frame, toolbar));
   return update;
 }
 
