@@ -13,6 +13,8 @@ test('stored audit entries are put into words, and unknown ones are shown as the
     [`GET ${system}/Oem/KubeVirt/GraphicalConsole closed="Gone."`]: 'Close the screen. Gone.',
     [`PATCH ${system} properties="Boot" override="Once" target="Cd"`]: 'Set boot override to Once, boot device to CD',
     [`PATCH ${system} assetTag="<i>\\" uefi=\\"true"`]: 'Set asset tag to “<i>" uefi="true”',
+    [`POST ${system}/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia`]: 'Insert an ISO into the CD',
+    [`POST ${system}/VirtualMedia/USBStick/Actions/VirtualMedia.InsertMedia`]: 'Insert a disk image into the USB stick',
     'POST /unknown': 'POST /unknown',
   };
   const { apiVersion, kind, metadata } = await server.kubernetes(

@@ -21,7 +21,7 @@ const uri = (id) => `/redfish/v1/Systems/${id}`;
 
 /** @param {Page} page @param {string} url */
 async function bootFrom(page, url) {
-  await page.getByLabel('Image URL').fill(url);
+  await page.getByLabel('ISO URL').fill(url);
   await button(page, 'Boot from ISO').click();
   await consent(page, 'Boot');
 }
@@ -69,7 +69,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await card(page, 'Audit log')
       .getByRole('row', { name: /operator Force off Accepted/ })
       .waitFor();
-    await card(page, 'Audit log').getByText(`Boot an image from ${images.url}`, { exact: true }).waitFor();
+    await card(page, 'Audit log').getByText(`Boot an ISO from ${images.url}`, { exact: true }).waitFor();
     await card(page, 'Event log').getByRole('cell', { name: 'Started', exact: true }).waitFor();
   });
 
@@ -79,7 +79,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await server.redfish('POST', `${cd}/Actions/VirtualMedia.InsertMedia`, { Image: `${images.url}/old.iso` });
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.running/boot' });
     await power(page, 'On').waitFor();
-    await page.getByLabel('Image URL').fill(`${images.url}/new.iso`);
+    await page.getByLabel('ISO URL').fill(`${images.url}/new.iso`);
     await button(page, 'Boot from ISO').click();
     await page.getByRole('dialog').getByText('The disks may contain data').waitFor();
     await page.getByRole('group', { name: 'Optional' }).getByLabel('Do not wait for the guest').check();
@@ -106,7 +106,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await confirm(page, 'Restart');
     await page.getByText(/The power-on waits/).waitFor();
     await power(page, 'On').waitFor();
-    await page.getByLabel('Image URL').fill(`${images.url.replace('//', '//reader:secret@')}/missing.iso`);
+    await page.getByLabel('ISO URL').fill(`${images.url.replace('//', '//reader:secret@')}/missing.iso`);
     await button(page, 'Boot from ISO').click();
     assert.doesNotMatch(await page.getByRole('dialog').innerText(), /secret/);
     await consent(page, 'Boot');
@@ -185,17 +185,14 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     const images = await serveImages(t);
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.entries/boot' });
     await bootFrom(page, `${images.url}/private.iso`);
-    await alert(
-      page,
-      /failed\. The source requires authentication\. Put the login into the image URL, .*PATH\.$/,
-    ).waitFor();
+    await alert(page, /failed\. The source requires authentication\. Put the login into the URL, .*PATH\.$/).waitFor();
 
     await confirm(page, 'Switch to UEFI');
     await button(page, 'Switch to BIOS').waitFor();
     await bootFrom(page, `${images.url}/data.iso`);
     await page.getByText('The firmware did not boot the image, and reported "Not Found".').waitFor();
     await button(page, 'Boot from ISO').click();
-    await page.getByRole('dialog').getByText('After this one boot, the VM boots from disk root.').waitFor();
+    await page.getByRole('dialog').getByText('Later starts of the VM boot from disk root.').waitFor();
     assert.equal(await page.getByLabel('Restart the guest').count(), 0);
   });
 
@@ -230,7 +227,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     await page.route(/BootImage$/, (route) => route.abort());
     for (const verify of [true, false]) {
       const insert = page.waitForRequest(/BootImage$/);
-      if (!verify) await page.getByLabel('Verify the certificate').uncheck();
+      if (!verify) await page.getByLabel('TLS certificate').uncheck();
       await bootFrom(page, 'https://127.0.0.1/agent.iso');
       assert.equal((await insert).postDataJSON().VerifyCertificate, verify);
       await alert(page, 'Boot from ISO failed').waitFor();
@@ -240,12 +237,12 @@ describe('the Boot tab', { concurrency: 3 }, () => {
   test('a live update keeps the focus and the entries of a form, and saving shows warnings', async (t) => {
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.form/boot' });
     await page.getByLabel('Device').selectOption('Pxe');
-    await page.getByLabel('Image URL').fill('https://images.exa');
+    await page.getByLabel('ISO URL').fill('https://images.exa');
     const Boot = { BootSourceOverrideTarget: 'Hdd', BootSourceOverrideEnabled: 'Continuous' };
     await server.redfish('PATCH', uri('cp1.form'), { Boot });
     await page.getByText('Current override: Disk, continuous').waitFor();
-    assert.equal(await focused(page), 'Image URL');
-    assert.equal(await page.getByLabel('Image URL').inputValue(), 'https://images.exa');
+    assert.equal(await focused(page), 'ISO URL');
+    assert.equal(await page.getByLabel('ISO URL').inputValue(), 'https://images.exa');
 
     await page.route(`**${uri('cp1.form')}`, async (route) => {
       if (route.request().method() !== 'PATCH') return route.continue();

@@ -65,10 +65,10 @@ test('systems are grouped by control plane and paged, and a search covers every 
   await cell(page, 'cp1.node-0', /^host-\d$/).waitFor();
   const shown = await titles(page);
   assert.deepEqual(shown.slice(0, 4), [
-    'prod Control plane in cp1 · 2 systems',
+    'prod Control plane in namespace cp1 · 2 systems',
     'cp1.node-0',
     'cp1.node-1',
-    'prod Control plane in cp2 · 4 systems',
+    'prod Control plane in namespace cp2 · 4 systems',
   ]);
   assert.deepEqual(shown.slice(8, 10), ['Other systems 511 systems', 'cp1.bastion']);
   assert.deepEqual([shown.length, shown.at(-1)], [3 + 50, 'cp3.worker-42']);
@@ -112,7 +112,7 @@ test('power, media and the set of systems are updated live, and the focus stays'
   await server.kubernetes('POST', vms, virtualMachine('cp2.added', { controlPlane: 'prod' }));
   await link(page, 'cp2.added').waitFor();
   await server.kubernetes('PATCH', `${vms}/added`, { metadata: { labels: { 'vcp-cluster': 'test' } } });
-  await page.getByText('test Control plane in cp2').waitFor();
+  await page.getByText('test Control plane in namespace cp2').waitFor();
   await server.kubernetes('DELETE', `${vms}/added`);
   await link(page, 'cp2.added').waitFor({ state: 'detached' });
   assert.equal(await focused(page), 'cp2.live');

@@ -63,7 +63,7 @@ test('markup in names and messages stays text', async (t) => {
   await assertText(alert(page, 'Power on failed'));
 
   await link(page, 'Boot').click();
-  await page.getByLabel('Image URL').fill(`${images.url}/${markup}`);
+  await page.getByLabel('ISO URL').fill(`${images.url}/${markup}`);
   await button(page, 'Boot from ISO').click();
   await assertText(page.getByRole('dialog'));
   await button(page, 'Boot').click();

@@ -58,7 +58,7 @@ describe('control planes', { concurrency: 2 }, () => {
     const images = await serveImages(t);
     await stopLastMember('refuse');
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.refuse-0/boot' });
-    await page.getByLabel('Image URL').fill(`${images.url}/agent.iso`);
+    await page.getByLabel('ISO URL').fill(`${images.url}/agent.iso`);
     await button(page, 'Boot from ISO').click();
     await page.getByRole('dialog').getByText('Reset protection refuses this').waitFor();
     await consent(page, 'Boot');
@@ -75,7 +75,7 @@ describe('control planes', { concurrency: 2 }, () => {
     const writes = [];
     page.on('request', (request) => request.method() !== 'GET' && writes.push(request.postDataJSON()));
     const Image = `${images.url}/slow.iso`;
-    await page.getByLabel('Image URL').fill(Image);
+    await page.getByLabel('ISO URL').fill(Image);
     await confirm(page, 'Boot from ISO', 'Boot');
     assert.ok(await page.getByRole('dialog').isVisible());
     await consent(page, 'Boot');
@@ -110,7 +110,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await power(page, 'Off').waitFor();
     await page.getByRole('status', { name: 'Control plane' }).getByText('Quorum lost').waitFor();
     await link(page, 'warn').click();
-    await page.getByRole('table').getByText('Quorum lost, 1 of 3 healthy').waitFor();
+    await page.getByRole('table').getByText('Quorum lost, 1 of 3 members healthy').waitFor();
     await row(page, 'cp1.warn-1').getByText('Healthy').waitFor();
   });
 
@@ -141,7 +141,7 @@ describe('control planes', { concurrency: 2 }, () => {
   test('members that can each be spared get a warning together', async (t) => {
     await healthy('sum', 3);
     const page = await openPage(t, server, { user: 'operator', route: '#/?q=sum' });
-    await page.getByText('Has quorum, 3 of 3 healthy').waitFor();
+    await page.getByText('Has quorum, 3 of 3 members healthy').waitFor();
     const refused = await server.command(['power', 'off', 'vm/sum-0', 'vm/sum-1']);
     assert.match(refused.output, /no quorum without these members.*--accept-risk QuorumLoss/);
     await box(page, 'cp1/sum').check();
@@ -150,7 +150,7 @@ describe('control planes', { concurrency: 2 }, () => {
     assert.match(await page.getByRole('dialog').innerText(), /no quorum without these members: it needs 2 of its 3/);
     await consent(page, 'Force off');
     await alert(page, /accepted for 2 of 2 systems.*cp1.sum-1: .*quorum/).waitFor();
-    await page.getByText('Quorum lost, 1 of 3 healthy').waitFor();
+    await page.getByText('Quorum lost, 1 of 3 members healthy').waitFor();
 
     await box(page, 'cp1/sum').check();
     await page.getByRole('cell', { name: 'Off', exact: true }).nth(1).waitFor();
@@ -161,7 +161,7 @@ describe('control planes', { concurrency: 2 }, () => {
   test('a maintenance is shown on both pages', async (t) => {
     const text = 'Node <b>host-1</b> is being drained.';
     const page = await openPage(t, server, { user: 'viewer', route: '#/?q=drain' });
-    await page.getByText('Has quorum, 3 of 3 healthy').waitFor();
+    await page.getByText('Has quorum, 3 of 3 members healthy').waitFor();
     // The simulator runs no controller, so the test writes its report.
     const uri = '/apis/kubevirt.io/v1/namespaces/cp1/virtualmachines/drain-1';
     const vm = (await server.kubernetes('GET', uri)).metadata.uid;

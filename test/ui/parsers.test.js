@@ -102,8 +102,8 @@ randomTest('a value in an audit entry cannot pass for another field or action', 
 
 test('a dry run is not logged as a boot that overwrites data', () => {
   const request = 'POST /redfish/v1/Systems/cp1.vm-1/Actions/Oem/KubeVirt.BootImage overwriteData="true"';
-  assert.equal(requestText(request), 'Boot an image, overwriting data');
-  assert.equal(requestText(`${request} dryRun="true"`), 'Check an image, without booting it');
+  assert.equal(requestText(request), 'Boot an ISO, accepting that data may be overwritten');
+  assert.equal(requestText(`${request} dryRun="true"`), 'Check an ISO, without booting it');
 });
 
 randomTest('a login moves out of an image URL unchanged', (random) => {

@@ -185,7 +185,7 @@ async function throughCommand({ action, flag }, { name, image, risk, others, ass
 async function throughPage({ action, flag }, { t, name, image, risk, assertUnchanged }) {
   const page = await openPage(t, server, { user: 'operator', route: `#/systems/cp1.${name}-0/boot` });
   const dialog = page.getByRole('dialog');
-  await page.getByLabel('Image URL').fill(image);
+  await page.getByLabel('ISO URL').fill(image);
   await press(page, actions[action].opens);
   await dialog.getByText(risk.Message).waitFor();
   for (const box of await dialog.locator('input[required]').all()) await box.check();
@@ -231,7 +231,7 @@ describe('risks', { concurrency: 4 }, () => {
     const prepare = (/** @type {import('playwright-core').Page} */ page) =>
       page.route(`**${uri('released')}`, (route) => route.fulfill({ json: system }));
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.released-0/boot', prepare });
-    await page.getByLabel('Image URL').fill('https://images.example.com/agent.iso');
+    await page.getByLabel('ISO URL').fill('https://images.example.com/agent.iso');
     await button(page, 'Boot from ISO').click();
     await page.getByLabel('Go ahead anyway').and(page.locator(':invalid')).waitFor();
   });

@@ -134,7 +134,7 @@ async function secureBoot(page, { name, operates }) {
 async function accounts(page, { name, administers }) {
   await link(page, '← Systems').click(); // on a phone, a system's page has no other links
   await link(page, 'Accounts').click();
-  await page.getByText('Defined in the configuration').first().waitFor();
+  await page.getByText('Defined in the server’s configuration').first().waitFor();
   assert.deepEqual((await userNames(page)).sort(), administers ? ['admin', 'operator', 'tenant', 'viewer'] : [name]);
   assert.deepEqual(await page.locator('main button').allTextContents(), administers ? ['Add account'] : []);
   if (administers) await addAndEditAccount(page);
@@ -265,5 +265,5 @@ test('an Administrator of one empty chassis is told why the pages are limited', 
   const page = await openPage(t, server, { user: 'tenant', route: '#/accounts' });
   await page.getByText('Only an Administrator of all chassis').waitFor();
   await link(page, 'Certificate').click();
-  await page.getByText('your account sees no system').waitFor();
+  await page.getByText('your account has access to none').waitFor();
 });

@@ -107,7 +107,7 @@ describe('the system page', { concurrency: 3 }, () => {
     const pages = {
       '': 'cp1.running',
       '/': 'Summary',
-      '/boot': 'Image URL',
+      '/boot': 'ISO URL',
       '/inventory': 'Disks',
       '/logs': 'Event log',
     };

@@ -21,13 +21,20 @@ export const showAccounts = settingsPage('Accounts', async ({ ask, isAdministrat
     el(
       'div',
       { class: 'toolbar' },
-      !isEditable(account) && ui.muted('Defined in the configuration'),
+      !isEditable(account) && ui.muted('Defined in the server’s configuration'),
       isAdministrator && accountButtons(account, ask),
     ),
   ]);
   const add = actionButton('Add account', null, () => create(ask), { class: 'primary' });
-  const table = ui.table(['User', 'Role', 'Chassis', 'State', 'Actions'], rows, 'A VM’s credentials have no account.');
+  const table = ui.table(
+    ['User', 'Role', 'Chassis', 'State', 'Actions'],
+    rows,
+    'You are logged in with the credentials of a single VM, which do not belong to an account.',
+  );
   return [
+    ui.muted(
+      'A chassis is a group of VMs in one namespace. An account sees only the VMs of its chassis, and its role decides what it may do with them.',
+    ),
     isAdministrator ? el('p', {}, add) : needsAdministrator('see and manage other accounts'),
     el('div', { class: 'card' }, table),
   ];
@@ -59,7 +66,7 @@ function accountFields(account) {
   const fields = [
     ui.field(account ? 'New password (optional)' : 'Password', password),
     ui.field('Role', role),
-    ui.field('Chassis (separated by commas, or * for all)', chassis),
+    ui.field('Chassis (names separated by commas, or * for all)', chassis),
     ui.checkField('Enabled', enabled),
     ui.checkField('Must change the password at the next login', mustChange),
   ];
@@ -90,7 +97,7 @@ function edit(account, ask) {
   const before = read();
   /** Lasts across attempts, because a failed one may have saved a part. @type {Set<string>} */
   const touched = new Set();
-  const hint = ui.muted('Setting a password or disabling the account ends its sessions.');
+  const hint = ui.muted('If you set a password or disable the account, everyone who uses it is logged out.');
   return ask({ title: `Edit ${account.UserName}`, action: 'Save' }, [...fields, hint], async () => {
     const after = read();
     for (const name of Object.keys(after)) {
@@ -108,7 +115,11 @@ function edit(account, ask) {
 
 /** @param {Account} account @param {Ask} ask */
 function remove(account, ask) {
-  const effect = el('p', {}, 'Its sessions and event subscriptions end, and programs that use it lose access.');
+  const effect = el(
+    'p',
+    {},
+    'Everyone who uses this account is logged out and loses access. Its event subscriptions end too.',
+  );
   return ask({ title: `Delete ${account.UserName}?`, action: 'Delete', danger: true }, [effect], async () => {
     await request('DELETE', account['@odata.id']);
     return `Deleted “${account.UserName}”.`;

@@ -19,6 +19,7 @@ import { systemCount } from './widgets.js';
 /**
  * @typedef {object} Proposal
  * @property {Omit<import('./dialog.js').Question, 'signal'>} question
+ * @property {import('./dom.js').Child} [subtitle] Stands above the risks, whereas the content follows them.
  * @property {import('./dom.js').Child[]} content
  * @property {(system: System) => Post} post Called for each system once the user has confirmed.
  */
@@ -33,9 +34,13 @@ export async function confirmAction(action, ids, signal) {
   let systems = await readSystems(ids);
   for (let isRepeat = false; ; isRepeat = true) {
     const risks = risksToShow(action, systems);
-    const { question, content, post } = action.propose(systems, ids.length === 1 ? ids[0] : systemCount(ids.length));
+    const { question, subtitle, content, post } = action.propose(
+      systems,
+      ids.length === 1 ? ids[0] : systemCount(ids.length),
+    );
     const confirmed = await confirm(
       { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal },
+      subtitle,
       isRepeat && el('p', {}, 'Nothing has been done yet, because the risks changed while the dialog was open.'),
       ids.length > 1 && el('p', { class: 'muted' }, systems.map(stableId).join(', ')),
       riskNotices(risks, ids.length > 1),

@@ -76,6 +76,7 @@ function conditionNotices({ system, tasks, canOperate }, { reports }) {
     ...conditions.map(({ Severity, Message }) =>
       Severity === 'OK' ? !isStarting && ui.muted(Message) : ui.notice(Severity, Message),
     ),
-    !canOperate && ui.muted('Your role is ReadOnly. Power, boot, media and the consoles need the Operator role.'),
+    !canOperate &&
+      ui.muted('Your role is ReadOnly. You need the Operator role to change this VM or to open its consoles.'),
   ];
 }

@@ -96,7 +96,11 @@ function noResponse() {
 async function readError(response) {
   const error = (await response.json().catch(() => null))?.error; // a proxy's error page is not JSON
   const code = typeof error?.code === 'string' ? error.code : ''; // a proxy's code may be a number
-  return new ApiError(response.status, refusalOf(error) ?? `The server responded with ${response.status}.`, code);
+  return new ApiError(
+    response.status,
+    refusalOf(error) ?? `The server responded with HTTP status ${response.status}.`,
+    code,
+  );
 }
 
 /** Leaves out the registry's sentence if the server has a better one. @param {any} error @returns {string | undefined} */

@@ -31,11 +31,12 @@ const failures = { 400: 'Invalid', 401: 'Denied', 403: 'Denied', 409: 'Refused',
 
 /** @param {string} value */
 const named = (value) => (Object.hasOwn(names, value) ? names[value] : value);
-/** @param {Details} details */
-const image = (details) =>
-  details.image?.startsWith('upload:')
-    ? 'an uploaded image'
-    : `an image${details.image ? ` from ${details.image}` : ''}`;
+/** @param {Details} details @param {string} device As `names` has it. */
+function image({ image: source }, device = names.Cd) {
+  const [article, noun] = device === names.Cd ? ['an', 'ISO'] : ['a', 'disk image'];
+  if (source?.startsWith('upload:')) return `an uploaded ${noun}`;
+  return source ? `${article} ${noun} from ${source}` : `${article} ${noun}`;
+}
 
 /** The first pattern that matches "METHOD PATH" applies. @type {[RegExp, (details: Details, name: string) => string][]} */
 const phrases = [
@@ -49,12 +50,15 @@ const phrases = [
     (details) =>
       details.dryRun === 'true'
         ? `Check ${image(details)}, without booting it`
-        : `Boot ${image(details)}${details.overwriteData === 'true' ? ', overwriting data' : ''}`,
+        : `Boot ${image(details)}${details.overwriteData === 'true' ? ', accepting that data may be overwritten' : ''}`,
   ],
   [/^DELETE .*\/TaskMonitors\//, () => 'Cancel a task'],
-  [/(\w+)\/Actions\/VirtualMedia\.InsertMedia$/, (details, device) => `Insert ${image(details)} into the ${device}`],
+  [
+    /(\w+)\/Actions\/VirtualMedia\.InsertMedia$/,
+    (details, device) => `Insert ${image(details, device)} into the ${device}`,
+  ],
   [/(\w+)\/Actions\/VirtualMedia\.EjectMedia$/, (_, device) => `Eject the ${device}`],
-  [/SerialConsole\/History$/, () => 'Read the serial history'],
+  [/SerialConsole\/History$/, () => 'Read the serial console’s earlier output'],
   [/Oem\/KubeVirt\/(\w+)$/, ({ closed }, kind) => (closed ? `Close the ${kind}. ${closed}` : `Open the ${kind}`)],
   [/^PATCH /, settingsText],
 ];

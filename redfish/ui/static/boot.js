@@ -29,12 +29,18 @@ export function bootTab(panel, machine, signal) {
   const devices = el('div', { class: 'stack', tabindex: -1 });
   const firmware = el('div', { class: 'toolbar spread', tabindex: -1 });
   const secureBoot = el('div', { class: 'toolbar spread', tabindex: -1 });
-  const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', override.form)];
+  const aboutOverride = ui.muted(
+    'An override makes the VM boot from another device than usual, either once or at every start.',
+  );
+  const aboutMedia = ui.muted(
+    'These drives hold files that the cluster downloads for the VM. The CD takes an ISO. The USB stick takes a disk image with data, and cannot be booted.',
+  );
+  const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', aboutOverride, override.form)];
   const fieldset = el(
     'fieldset',
     { class: 'stack' },
     el('div', { class: 'columns' }, forms),
-    ui.card('Virtual media', devices),
+    ui.card('Virtual media', aboutMedia, devices),
     ui.card('Firmware', firmware, secureBoot),
   );
   panel.append(fieldset);
@@ -60,7 +66,10 @@ async function confirmOverride(boot, { snapshot }, signal) {
   if (!text || risks.length === 0) return true;
   return confirm(
     { title: `Set the boot override to ${text}?`, action: 'Save', danger: true, signal },
-    ui.notice('Warning', 'The next start uses it, even one after a crash.'),
+    ui.notice(
+      'Warning',
+      'The VM uses the override the next time that it starts, even if it restarts by itself after a crash.',
+    ),
     riskNotices(risks, false),
   );
 }
@@ -93,7 +102,10 @@ function overrideForm(machine, signal) {
   /** @param {Snapshot} snapshot */
   function update({ system: { Boot } }) {
     for (const [name, select] of Object.entries(selects)) showChoices(select, Boot, name, edits[name] ?? Boot[name]);
-    render(current, `Current override: ${overrideText(Boot) ?? 'none'}. Changes apply at the next start.`);
+    render(
+      current,
+      `Current override: ${overrideText(Boot) ?? 'none'}. A change takes effect the next time that the VM starts.`,
+    );
   }
   for (const [name, select] of Object.entries(selects)) select.onchange = () => edit(name, select.value);
   const fields = Object.values(selects).map((select, i) => ui.field(['Device', 'Frequency'][i], select));

@@ -17,7 +17,11 @@ export const showCertificate = settingsPage('Certificate', async ({ ask, isAdmin
   if (!service.CertificateService) return [ui.muted('TLS is off in this server, so it has no certificate.')];
   const [manager] = managers.Members; // all share one certificate
   if (!manager)
-    return [ui.muted('Redfish has the certificate below a system’s manager, and your account sees no system.')];
+    return [
+      ui.muted(
+        'The certificate cannot be shown, because Redfish offers it only through a VM, and your account has access to none.',
+      ),
+    ];
   const collection = `${manager['@odata.id']}/NetworkProtocol/HTTPS/Certificates`;
   const certificate = await request('GET', `${collection}?only`);
   const names = certificate.Subject.AlternativeNames ?? [];
@@ -26,7 +30,9 @@ export const showCertificate = settingsPage('Certificate', async ({ ask, isAdmin
     actionButton('Install certificate', collection, () => install(certificate['@odata.id'], ask)),
   ];
   const steps = [
-    ui.muted('Create a signing request, have your CA sign it, and install the result.'),
+    ui.muted(
+      'The private key never leaves the server. So first create a signing request, then have your certificate authority (CA) sign it, and install the certificate that you get back.',
+    ),
     el('div', { class: 'toolbar' }, buttons),
   ];
   return [
@@ -68,7 +74,7 @@ function createRequest(collection, current, ask) {
     return el(
       'div',
       {},
-      'The request is ready. Have your CA sign it with its extensions.',
+      'The request is ready. Have your CA sign it and keep its extensions, which contain the server’s names.',
       download('bmc.csr', CSRString),
     );
   });
@@ -79,7 +85,11 @@ function install(uri, ask) {
   const pem = el('textarea', { required: true, autofocus: true, rows: 8, spellcheck: 'false' });
   const content = [
     ui.field('Certificate and intermediates (PEM)', pem),
-    el('p', {}, 'New connections use it at once. Clients that do not trust its CA can then no longer connect.'),
+    el(
+      'p',
+      {},
+      'The server uses the new certificate for all new connections at once. Clients that do not trust its CA can then no longer connect.',
+    ),
   ];
   return ask({ title: 'Install a certificate', action: 'Install', danger: true }, content, async () => {
     await request('POST', `${actions}.ReplaceCertificate`, {

@@ -18,7 +18,7 @@ export function firmwareSetting(system, machine, signal) {
       el(
         'p',
         {},
-        'The change is permanent: it applies to every start from the next one on. The VM is not restarted now.',
+        'The change is permanent: the VM uses this firmware from its next start until you switch back. It is not restarted now.',
       ),
       other === 'Legacy' && el('p', {}, 'BIOS has no Secure Boot.'),
       ui.notice('Warning', `An operating system that was installed with ${label(current)} may no longer boot.`),
@@ -33,13 +33,13 @@ export function firmwareSetting(system, machine, signal) {
 
 /** @param {import('./machine.js').Snapshot} snapshot @param {import('./machine.js').Machine} machine @param {AbortSignal} signal */
 export function secureBootSetting({ system, secureBoot }, machine, signal) {
-  if (!secureBoot) return [ui.muted('Secure Boot needs UEFI.')];
+  if (!secureBoot) return [ui.muted('Secure Boot is available only with UEFI.')];
   const isOn = secureBoot.SecureBootEnable;
   const action = `Turn Secure Boot ${isOn ? 'off' : 'on'}`;
   async function onclick() {
     const effect = isOn
-      ? 'Without Secure Boot, the firmware also boots unsigned images. A VM that has stored its EFI variables keeps Secure Boot on, until you delete them.'
-      : 'With Secure Boot, the firmware boots only signed images and operating systems.';
+      ? 'Without Secure Boot, the firmware also boots unsigned ISOs and operating systems. If the VM has persistent EFI variables, Secure Boot stays on until you delete them.'
+      : 'With Secure Boot, the firmware boots only signed ISOs and operating systems.';
     const confirmed = await confirm(
       { title: `${action} for ${stableId(system)}?`, action, signal },
       el('p', {}, `${effect} The firmware reads the setting at the next start. The VM is not restarted now.`),
@@ -48,7 +48,7 @@ export function secureBootSetting({ system, secureBoot }, machine, signal) {
   }
   const isPending = hasGuest(system) && isOn !== (secureBoot.SecureBootCurrentBoot === 'Enabled');
   const caveat = secureBoot['SecureBootEnable@Message.ExtendedInfo']?.[0]?.Message;
-  const note = caveat ?? (isPending && 'This applies from the next start.');
+  const note = caveat ?? (isPending && 'This takes effect from the next start of the VM.');
   return [
     el('p', {}, 'Secure Boot is set to ', el('strong', {}, isOn ? 'on' : 'off'), '. ', note),
     el('button', { type: 'button', 'data-key': action, onclick }, action),

@@ -4,7 +4,7 @@ import { checkField, field } from './widgets.js';
 
 /** @typedef {{Image: string, UserName?: string, Password?: string, VerifyCertificate?: boolean}} Image */
 
-export function imageFields({ autofocus = false } = {}) {
+export function imageFields({ autofocus = false, label = 'ISO URL' } = {}) {
   const placeholder = 'https://images.example.com/agent.iso';
   const url = el('input', {
     type: 'url',
@@ -13,10 +13,11 @@ export function imageFields({ autofocus = false } = {}) {
     placeholder,
     autofocus,
   });
-  url.title = 'Start with http:// or https://. For a login, use https://USER:PASSWORD@HOST/PATH.';
+  url.title =
+    'The URL must start with http:// or https://. If it needs a login, write https://USER:PASSWORD@HOST/PATH.';
   const verify = el('input', { type: 'checkbox', checked: true });
   return {
-    fields: [field('Image URL', url), checkField('Verify the certificate of an HTTPS server', verify)],
+    fields: [field(label, url), checkField('Verify the download server’s TLS certificate', verify)],
     read: () => parseImage(url.value, verify.checked),
     /** Takes the default, which the user's choice overrides, from a device. @param {import('./redfish.js').Medium} [medium] */
     setDevice(medium) {

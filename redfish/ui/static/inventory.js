@@ -39,7 +39,7 @@ export const inventoryTab = loadedTab('the inventory', async (id, system) => {
     card('Disks', table(['Name', 'Bus', 'Capacity', 'Serial number', 'Volume'], disks, 'The VM has no disks.')),
     card(
       'Network interfaces',
-      table(['Name', 'MAC address', 'Link', 'IP addresses'], nics.map(nicRow), 'The VM has no NICs.'),
+      table(['Name', 'MAC address', 'Link', 'IP addresses'], nics.map(nicRow), 'The VM has no network interfaces.'),
     ),
   ];
 });

@@ -12,7 +12,9 @@ export function isoForm(machine, signal) {
   const image = imageFields();
   const form = ui.form(
     () => machine.act(bootAction(image.read()), signal),
-    ui.muted('The cluster imports the image, and the VM boots from it once. To watch, open Screen or Serial next.'),
+    ui.muted(
+      'The cluster imports the ISO by downloading it into a volume. The VM then boots from it once. You can watch that on the Screen or Serial tab.',
+    ),
     ...image.fields,
     el('div', {}, el('button', { class: 'primary' }, 'Boot from ISO')),
   );
@@ -37,21 +39,22 @@ function propose(image, systems, subject) {
   const start = `${systems.length > 1 ? 'each' : 'the'} VM ${restarts ? 'restarts' : 'starts'}`;
   const afterwards = systems.length === 1 && systems[0].Oem.KubeVirt.BootsAfterImage;
   const content = [
-    el('code', {}, image.Image),
-    el('p', {}, `The image is imported first. Only then does it go into the virtual CD, and ${start} from it once.`),
-    types.includes('ForceRestart') && el('p', {}, 'A VM without a guest that can shut down is restarted by force.'),
-    afterwards && el('p', {}, `After this one boot, the VM boots from ${afterwards}.`),
+    el('p', {}, `The cluster first downloads the ISO. When that has finished, ${start} and boots from it once.`),
+    types.includes('ForceRestart') &&
+      el('p', {}, 'If a VM cannot shut down, for example because it is paused, its power is cut.'),
+    afterwards && el('p', {}, `Later starts of the VM boot from ${afterwards}.`),
     types.includes('GracefulRestart') && forceOption(force),
   ];
   return {
     question: { title: `Boot ${subject} from this ISO?`, action: 'Boot' },
+    subtitle: el('code', {}, image.Image),
     content,
     post: (system) => ({
       uri: `${systemUri(stableId(system))}/Actions/Oem/KubeVirt.BootImage`,
       body: {
         ...image,
         ResetType: resetType(system, force.checked),
-        OverwriteData: needsConsent(system, 'DataOverwritten'), // the user has ticked the box that names it
+        OverwriteData: needsConsent(system, 'DataOverwritten'), // the user has ticked the box in that risk
       },
     }),
   };
@@ -64,7 +67,7 @@ function forceOption(box) {
     { class: 'card' },
     el('legend', {}, 'Optional'),
     ui.checkField('Do not wait for the guest to shut down', box),
-    ui.muted('This cuts the power, so unsaved data is lost.'),
+    ui.muted('The guest is the operating system in the VM. This option cuts its power, so unsaved data is lost.'),
   );
 }
 

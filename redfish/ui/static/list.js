@@ -95,7 +95,9 @@ function emptyState(total, query) {
   return total === 0
     ? ui.placeholder(
         'No systems',
-        ui.muted('Your account sees no VM. An administrator can expose VMs and grant access.'),
+        ui.muted(
+          'Each system is a VM, and your account has access to none. Ask an administrator to add VMs to this server and to give you access to them.',
+        ),
       )
     : ui.placeholder('No matching systems', ui.muted(`Nothing matches “${query}”.`));
 }
@@ -159,7 +161,7 @@ function groupedBodies(shown, found, fleet, columns) {
 /** @param {Row[]} rows Those of one group that are shown. @param {number} size @param {Fleet} fleet @param {string[]} columns */
 function groupRow(rows, size, fleet, columns) {
   const [namespace, name = 'Other systems'] = rows[0].group.split('/');
-  const detail = namespace ? `Control plane in ${namespace} · ${ui.systemCount(size)}` : ui.systemCount(size);
+  const detail = namespace ? `Control plane in namespace ${namespace} · ${ui.systemCount(size)}` : ui.systemCount(size);
   const title = el(
     'span',
     { class: 'group' },

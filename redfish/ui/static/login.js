@@ -34,7 +34,8 @@ export function showLogin(main, message, onLogin) {
     }
   }
   const button = el('button', { class: 'primary' }, 'Log in');
-  show(main, 'Log in', form(submit, alert, field('User name', user), field('Password', password), button));
+  const hint = muted('Use an account of this Redfish server. Kubernetes credentials do not work here.');
+  show(main, 'Log in', form(submit, hint, alert, field('User name', user), field('Password', password), button));
 }
 
 /** @param {unknown} error @param {number} failures */
@@ -95,8 +96,10 @@ export function showOwnPassword(main, session, back) {
 export async function whyUnchangeable() {
   try {
     const account = await readOwnAccount();
-    if (!account) return 'Your password is set in the VM’s Secret.';
-    return isEditable(account) ? '' : 'Your password is set in the server’s configuration.';
+    if (!account) return 'Your password is set in the VM’s Secret, and can be changed only there.';
+    return isEditable(account)
+      ? ''
+      : 'Your password is set in the server’s configuration, and can be changed only there.';
   } catch {
     return ''; // the server decides in any case
   }
@@ -110,7 +113,8 @@ function showPasswordChange(main, { token, user }, { account, intro, cancel, onL
   const [password, repeated] = [passwordInput('new-password'), passwordInput('new-password')];
   const alert = el('div', { role: 'alert' });
   async function submit() {
-    if (password.value !== repeated.value) return render(alert, notice('Critical', 'The passwords differ.'));
+    if (password.value !== repeated.value)
+      return render(alert, notice('Critical', 'The passwords differ. Enter the same one in both fields.'));
     try {
       await send('PATCH', account, { token, body: { Password: password.value } });
     } catch (error) {

@@ -14,11 +14,15 @@ export const logsTab = loadedTab('the logs', async (id) => {
     logTable(`${root}/Managers/${id}/LogServices/Audit`, ['User', 'Action', 'Result'], auditCells),
   ]);
   return [
-    card('Event log', muted('Kubernetes Events of the VM, for as long as the cluster retains them.'), events),
+    card(
+      'Event log',
+      muted('These are the VM’s Kubernetes Events. They are listed for as long as the cluster keeps them.'),
+      events,
+    ),
     card(
       'Audit log',
       muted(
-        'Recent changes. Consoles and failed requests are listed only by the replica of the server that handled them.',
+        'This log shows who has recently changed the VM or opened its consoles through this server. If the server has several replicas, you see the consoles and failed requests of only one of them.',
       ),
       audit,
     ),

@@ -8,6 +8,9 @@ import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
 
+/** @param {string} device */
+const contentOf = (device) => (device === 'Cd' ? 'the ISO' : 'the disk image');
+
 /** @param {import('./redfish.js').Medium} medium @param {Machine} machine @param {AbortSignal} signal */
 export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, signal) {
   /** @param {string} text @param {string} label @param {() => unknown} onclick */
@@ -34,16 +37,16 @@ async function insert(device, machine, signal) {
   const medium = machine.snapshot?.media.find(({ Id }) => Id === device);
   if (!machine.snapshot || !medium) return;
   const risks = device === 'Cd' ? risksOf('Insert', [machine.snapshot.system]) : [];
-  const image = imageFields({ autofocus: true });
+  const image = imageFields({ autofocus: true, label: device === 'Cd' ? 'ISO URL' : 'Disk image URL' });
   image.setDevice(medium);
   const content = [
     el(
       'p',
       {},
-      'The VM is not restarted. If a running guest gets the image only at its next start, the device says so.',
+      `The cluster downloads ${contentOf(device)} and inserts it. The VM is not restarted. If it can see the change only after a restart, the Boot tab will say so.`,
     ),
     medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
-    risks.length > 0 && ui.notice('Warning', 'The next start boots this image.'),
+    risks.length > 0 && ui.notice('Warning', 'The VM will boot this ISO the next time that it starts.'),
     ...image.fields,
     riskNotices(risks, false),
   ];
@@ -60,8 +63,9 @@ async function insert(device, machine, signal) {
 /** @param {string} device @param {string} name @returns {import('./action.js').Action} */
 export function ejectAction(device, name) {
   const effect =
-    'The guest loses the image, and a running import is cancelled. A waiting power-on goes ahead without it.' +
-    (device === 'Cd' ? ' A pending boot from an ISO is cancelled too.' : '');
+    `The VM loses access to ${contentOf(device)}. If that is still being imported, the import is cancelled, ` +
+    'and a VM that was waiting for it starts without it.' +
+    (device === 'Cd' ? ' A “Boot from ISO” that has not finished is cancelled too.' : '');
   return {
     name: 'Eject',
     kind: device === 'Cd' ? 'Eject' : undefined,

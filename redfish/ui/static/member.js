@@ -39,7 +39,10 @@ export function phaseState({ Phase }, { PowerState, Status }) {
 export function quorumState({ Quorum, HealthyMembers, Members }) {
   const [text, tone] = quorumStates[Quorum];
   const isDegraded = Quorum === 'Held' && HealthyMembers < Members;
-  return ui.state(`${text}, ${HealthyMembers} of ${Members} healthy`, isDegraded ? 'warning' : tone);
+  return ui.state(
+    `${text}, ${HealthyMembers} of ${Members} ${Members === 1 ? 'member' : 'members'} healthy`,
+    isDegraded ? 'warning' : tone,
+  );
 }
 
 /** The line below the heading of a member's page. @param {import('./redfish.js').System} system */

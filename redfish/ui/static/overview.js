@@ -12,10 +12,10 @@ import * as ui from './widgets.js';
 
 /** KubeVirt's other conditions repeat the power state or the health. @type {Record<string, string | undefined>} */
 const conditionTexts = {
-  'AgentConnected=True': 'The guest agent is connected.',
+  'AgentConnected=True': 'The QEMU guest agent in the VM is connected.',
   'LiveMigratable=True': 'The VM can move to another node while it runs.',
   'LiveMigratable=False': 'The VM cannot move to another node while it runs.',
-  'RestartRequired=True': 'The VM has changes that apply at its next start.',
+  'RestartRequired=True': 'Some changes to the VM take effect only after it restarts.',
 };
 
 /** The values of a VM's printableStatus that say no more than a power state. @type {Record<string, string | undefined>} */
@@ -31,7 +31,12 @@ const networkCard = loadedTab('the addresses', async (id) => {
   const nics = await readMembers(`${systemUri(id)}/EthernetInterfaces`);
   const code = (/** @type {string | null} */ text) => text && el('code', {}, text);
   const rows = nics.map((nic) => [nic.Id, code(nic.MACAddress), code(addressesOf(nic))]);
-  return [ui.card('Network', ui.table(['Interface', 'MAC address', 'IP addresses'], rows, 'The VM has no NICs.'))];
+  return [
+    ui.card(
+      'Network',
+      ui.table(['Interface', 'MAC address', 'IP addresses'], rows, 'The VM has no network interfaces.'),
+    ),
+  ];
 });
 
 /** @type {import('./system.js').Tab} */
@@ -67,14 +72,14 @@ function summaryCard({ system, media }) {
     ...(!repeatsPower && { 'KubeVirt status': vm.PrintableStatus }),
     Node: vm.Node,
     'Run strategy': vm.RunStrategy,
-    'Last reset': ui.time(system.LastResetTime),
+    'Last start': ui.time(system.LastResetTime),
     'Host name': system.HostName,
     'Guest OS': vm.GuestOS,
     vCPUs: cpus,
     Memory: memory && `${memory.toLocaleString()} GiB`,
     'Boot override': overrideText(system.Boot),
     'Next boot': system.Oem.KubeVirt.NextBoot?.join(', then '),
-    Media: media.flatMap((medium) => (medium.Inserted ? [medium.ImageName] : [])).join(', '),
+    'Inserted media': media.flatMap((medium) => (medium.Inserted ? [medium.ImageName] : [])).join(', '),
     'Asset tag': system.AssetTag,
   };
   return ui.card('Summary', ui.facts(values));
@@ -108,7 +113,11 @@ function taskText({ TaskState, Messages }) {
 
 /** @param {HTMLElement} address */
 function addressCard(address) {
-  const hint = el('p', { class: 'muted', role: 'status' }, 'For Metal3 and the OpenShift installer.');
+  const hint = el(
+    'p',
+    { class: 'muted', role: 'status' },
+    'Give this address to a tool that manages servers through their BMC (baseboard management controller), such as Metal3 or the OpenShift installer.',
+  );
   async function copy() {
     try {
       await navigator.clipboard.writeText(address.textContent ?? '');

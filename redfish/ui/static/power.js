@@ -15,35 +15,37 @@ export const resets = [
     states: ['Off', null],
     effect: 'The VM starts with its current boot settings.',
   },
-  { type: 'Resume', label: 'Resume', states: ['Paused'], effect: 'The guest continues where it was paused.' },
-  { type: 'Pause', label: 'Pause', kind: 'Pause', states: ['On'], effect: 'The guest is frozen until you resume it.' },
+  { type: 'Resume', label: 'Resume', states: ['Paused'], effect: 'The VM continues where it was paused.' },
+  { type: 'Pause', label: 'Pause', kind: 'Pause', states: ['On'], effect: 'The VM is frozen until you resume it.' },
   {
     type: 'GracefulRestart',
     label: 'Restart',
     kind: 'Restart',
     states: ['On', 'Paused'],
-    effect: 'The guest is asked to shut down, and the VM then starts again.',
+    effect: 'The VM’s operating system is asked to shut down, and the VM then starts again.',
   },
   {
     type: 'GracefulShutdown',
     label: 'Shut down',
     kind: 'Stop',
     states: ['On', 'Paused'],
-    effect: 'The guest is asked to shut down. If it does not, the power is cut after its grace period.',
+    effect:
+      'The VM’s operating system is asked to shut down. If it is still running when the VM’s termination grace period ends, the power is cut.',
   },
   {
     type: 'ForceRestart',
     label: 'Force restart',
     kind: 'Restart',
     states: ['On', 'Paused', 'PoweringOn'],
-    effect: 'The VM stops at once and starts again. Data that the guest has not saved is lost.',
+    effect: 'The VM stops at once and starts again. Unsaved data is lost.',
   },
   {
     type: 'ForceOff',
     label: 'Force off',
     kind: 'Stop',
     states: ['On', 'Paused', 'PoweringOn', 'PoweringOff', null],
-    effect: 'The VM stops at once, and a pending start is cancelled. Data that the guest has not saved is lost.',
+    effect:
+      'The VM stops at once, as if its power were cut. If it is waiting to start, that start is cancelled. Unsaved data is lost.',
   },
 ];
 

@@ -1,6 +1,6 @@
 // The picture of the screen on the overview. The server audits every look at a screen, so the picture waits until the
 // user asks for it. Otherwise each visit would add two entries to the audit log.
-import { connect } from './console/connection.js';
+import { connect, howToEnable } from './console/connection.js';
 import { el, render } from './dom.js';
 import { hasGuest, stableId } from './redfish.js';
 import * as ui from './widgets.js';
@@ -68,7 +68,7 @@ function watch(uri, image, say, signal) {
 
 /** @param {import('./machine.js').Snapshot} snapshot */
 function whyNoPicture({ system, canOperate }) {
-  if (!system.Oem.KubeVirt.ScreenshotURI) return 'Consoles are off. The setting console.enabled turns them on.';
-  if (!canOperate) return 'The screen needs the Operator role.';
-  return hasGuest(system) ? '' : 'No guest is running.';
+  if (!system.Oem.KubeVirt.ScreenshotURI) return `Consoles are off. ${howToEnable}`;
+  if (!canOperate) return 'You need the Operator role to see the screen.';
+  return hasGuest(system) ? '' : 'There is nothing to show, because the VM is not running.';
 }

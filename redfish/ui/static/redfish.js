@@ -88,7 +88,7 @@ export function isStart(task) {
 export function taskName(task) {
   const { Action, Drive } = task.Oem?.KubeVirt ?? {};
   if (!Action) return task.Name;
-  if (Action === 'Insert') return `Image import (${Drive})`;
+  if (Action === 'Insert') return `Import into ${Drive === 'Cd' ? 'the CD' : 'the USB stick'}`;
   return { BootImage: 'Boot from ISO', Restart: 'Restart', Start: 'Power on' }[Action];
 }
 

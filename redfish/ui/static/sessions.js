@@ -28,14 +28,23 @@ export const showSessions = settingsPage('Sessions', async ({ ask, isAdministrat
   const change = isAdministrator && actionButton('Change timeout', seconds, () => changeTimeout(seconds, ask));
   return [
     !isAdministrator && needsAdministrator('see other users’ sessions and change the timeout'),
-    el('div', { class: 'toolbar wide' }, `A session ends when it has been idle for ${timeout}.`, change),
+    el(
+      'div',
+      { class: 'toolbar wide' },
+      `Each login starts a session, which ends when it has been idle for ${timeout}.`,
+      change,
+    ),
     el('div', { class: 'card' }, ui.table(['User', 'From', 'Opened', 'Actions'], rows, 'There are no sessions.')),
   ];
 });
 
 /** @param {string} uri @param {string} user @param {Ask} ask */
 function end(uri, user, ask) {
-  const effect = el('p', {}, 'Its consoles close, and its browser or program has to log in again.');
+  const effect = el(
+    'p',
+    {},
+    'The browser or program that uses this session has to log in again, and its consoles close.',
+  );
   return ask({ title: `End this session of ${user}?`, action: 'End session', danger: true }, [effect], async () => {
     await request('DELETE', uri);
     return `Ended a session of “${user}”.`;
@@ -47,7 +56,7 @@ function changeTimeout(seconds, ask) {
   const input = el('input', { type: 'number', required: true, autofocus: true, value: seconds });
   return ask(
     { title: 'Change the timeout of all sessions', action: 'Save' },
-    [ui.field('Seconds', input)],
+    [ui.field('Idle time in seconds', input)],
     async () => {
       await request('PATCH', service, { SessionTimeout: input.valueAsNumber });
       return 'Saved the timeout.';

@@ -14,6 +14,8 @@ const [firstDelayMs, maxDelayMs] = [500, 15_000];
 const stableMs = 10_000;
 const onlyIfFree = '?takeOver=false';
 
+export const howToEnable = 'An administrator can turn them on by setting console.enabled to true in the Helm values.';
+
 /**
  * Connects to uri until signal aborts, or until onStatus gets a state other than "connected" and "reconnecting".
  * @param {string} uri
@@ -81,7 +83,8 @@ async function explainHandshake(uri) {
   if (!(error instanceof ApiError) || error.status === 426) {
     return {
       state: 'reconnecting',
-      detail: 'The WebSocket did not open. A proxy may block it, or change its Host header.',
+      detail:
+        'The WebSocket did not open. A proxy in front of the server may be blocking it or changing its Host header.',
     };
   }
   const { status, message: detail } = error;

@@ -2,7 +2,7 @@
 import { confirm } from '../dialog.js';
 import { el } from '../dom.js';
 import { hasGuest } from '../redfish.js';
-import { connect } from './connection.js';
+import { connect, howToEnable } from './connection.js';
 import { readHistory } from './history.js';
 import { hasLibraries, loadStylesheet } from './loading.js';
 import { loadVncViewer, screenshotViewer } from './screen.js';
@@ -44,7 +44,7 @@ const states = {
 };
 
 /** @type {Status} */
-const disabled = { state: 'disabled', detail: 'An administrator can turn them on with the setting console.enabled.' };
+const disabled = { state: 'disabled', detail: howToEnable };
 
 /**
  * Renders a console into container and connects it. Call update with each new body of the system.
@@ -164,7 +164,7 @@ class ConsoleView {
       signal: this.#attempt.signal,
     };
     const effect =
-      'A console has one client at a time. Whoever has it now is disconnected, and may be told your user name.';
+      'Only one person or program can use a console at a time. Whoever has it now is disconnected, and may be told your user name.';
     if (!(await confirm(question, el('p', {}, this.#status.detail), el('p', {}, effect)))) return;
     await this.start({ takeOver: true });
     this.#focus();
@@ -216,7 +216,7 @@ function isEnabled(system) {
 function withPower(status, system) {
   const power = system.PowerState;
   if (status.state !== 'connected' || hasGuest(system) || (power !== 'Off' && power !== 'PoweringOn')) return status;
-  return { state: power === 'Off' ? 'waiting' : 'starting', detail: 'The console attaches as soon as it runs.' };
+  return { state: power === 'Off' ? 'waiting' : 'starting', detail: 'The console connects as soon as the VM runs.' };
 }
 
 /** Leaves equal text alone, so that a screen reader does not repeat it. @param {Node} node @param {string} text */

@@ -13,7 +13,7 @@ export async function readHistory(consoleUri) {
     const history = await (await send('GET', `${consoleUri}/History`, options)).text();
     text = history && `${history}--- End of the history, read at ${new Date().toLocaleTimeString()} ---\n`;
   } catch (error) {
-    text = `--- No history. ${errorText(error)} ---\n`;
+    text = `--- The earlier output could not be read. ${errorText(error)} ---\n`;
   }
   // The terminal would answer a replayed query, and the guest would take that for input.
   return text.replace(/[^\P{Cc}\n\t]/gu, '').replaceAll('\n', '\r\n');

@@ -89,7 +89,7 @@ export class Keyboard {
     });
     area.addEventListener('input', () => area.setCustomValidity(whyUntypable(area.value)));
     const hint = muted(
-      'The text is typed key by key, so the guest needs a US keyboard layout. A line break presses Enter.',
+      'The text is typed key by key, so the VM must use a US keyboard layout. A line break presses Enter.',
     );
     const question = { title: 'Paste text', action: 'Type', signal: this.#closed.signal };
     const confirmed = await confirm(question, hint, field('Text to type', area));

@@ -54,7 +54,7 @@ function keyboardOf(rfb, socket) {
 export function screenshotViewer(stage) {
   const image = el('img', { alt: 'Screenshot of the system' });
   return {
-    hint: 'View only: this build has no noVNC, so it shows a screenshot about every second. Release builds and “make run-full” take keyboard and mouse input.',
+    hint: 'View only: this server was built without the noVNC library, so you see a screenshot about every second. To use the keyboard and mouse, run the server from its container image or with “make run-full”.',
     attach(socket) {
       socket.addEventListener('message', ({ data }) => {
         URL.revokeObjectURL(image.src);

@@ -39,7 +39,7 @@ export function textViewer(stage) {
     redraw();
   });
   return {
-    hint: 'Plain text: this build has no xterm.js, so menus and editors are not drawn. Click the console to type. Press Ctrl+] to leave it.',
+    hint: 'This server was built without the xterm.js library, so the console shows plain text and cannot draw menus or editors. Click the console to type. Press Ctrl+] to leave it.',
     attach: (socket) => port.attach(socket),
     print: (text) => port.print(text),
     focus: () => area.focus(),
