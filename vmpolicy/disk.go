@@ -7,8 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/selection"
+	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -52,30 +51,17 @@ func pinnedNode(volume *corev1.PersistentVolume, nodes []*corev1.Node) string {
 	if affinity == nil || affinity.Required == nil || len(nodes) < 2 {
 		return ""
 	}
-	matching := slices.DeleteFunc(slices.Clone(nodes), func(n *corev1.Node) bool { return !matchesNode(affinity.Required, n) })
+	var matching []string
+	for _, node := range nodes {
+		// As in the scheduler, a term that is empty or invalid matches no node, and the other terms still count.
+		if matches, _ := scheduling.MatchNodeSelectorTerms(node, affinity.Required); matches {
+			matching = append(matching, node.Name)
+		}
+	}
 	if len(matching) != 1 {
 		return ""
 	}
-	return matching[0].Name
-}
-
-func matchesNode(selector *corev1.NodeSelector, node *corev1.Node) bool {
-	return slices.ContainsFunc(selector.NodeSelectorTerms, func(t corev1.NodeSelectorTerm) bool {
-		return len(t.MatchExpressions)+len(t.MatchFields) > 0 && // an empty term matches nothing
-			matchesAll(t.MatchExpressions, node.Labels) && matchesAll(t.MatchFields, labels.Set{"metadata.name": node.Name})
-	})
-}
-
-var operators = map[corev1.NodeSelectorOperator]selection.Operator{
-	corev1.NodeSelectorOpIn: selection.In, corev1.NodeSelectorOpNotIn: selection.NotIn, corev1.NodeSelectorOpExists: selection.Exists,
-	corev1.NodeSelectorOpDoesNotExist: selection.DoesNotExist, corev1.NodeSelectorOpGt: selection.GreaterThan, corev1.NodeSelectorOpLt: selection.LessThan,
-}
-
-func matchesAll(requirements []corev1.NodeSelectorRequirement, set labels.Set) bool {
-	return !slices.ContainsFunc(requirements, func(r corev1.NodeSelectorRequirement) bool {
-		requirement, err := labels.NewRequirement(r.Key, operators[r.Operator], r.Values)
-		return err != nil || !requirement.Matches(set)
-	})
+	return matching[0]
 }
 
 // pinnedDisks returns a VM's pinned disks by node.

@@ -155,6 +155,18 @@ var faults = map[string]fault{
 		required := in.Volumes[1].Spec.NodeAffinity.Required
 		required.NodeSelectorTerms = append(required.NodeSelectorTerms, corev1.NodeSelectorTerm{})
 	}), []string{"pinned-disk" + second}, "pinned to host-1"},
+	"pinned disk with an invalid term": {combine(pin(1, "host-1"), func(in *vmpolicy.Inventory) {
+		invalid := corev1.NodeSelectorTerm{MatchExpressions: []corev1.NodeSelectorRequirement{{Key: "rack", Operator: corev1.NodeSelectorOpNotIn}}}
+		required := in.Volumes[1].Spec.NodeAffinity.Required
+		required.NodeSelectorTerms = append([]corev1.NodeSelectorTerm{invalid}, required.NodeSelectorTerms...)
+	}), []string{"pinned-disk" + second}, "pinned to host-1"},
+	"disk pinned by a node name that is too long for a label": {combine(pin(1, "host-1"), func(in *vmpolicy.Inventory) {
+		node := in.Nodes[1].DeepCopy()
+		node.Name = strings.Repeat("long.", 13) + "example"
+		in.Nodes = append(in.Nodes, *node)
+		byName := corev1.NodeSelectorRequirement{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{node.Name}}
+		in.Volumes[1].Spec.NodeAffinity.Required.NodeSelectorTerms = []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{byName}}}
+	}), []string{"pinned-disk" + second}, "pinned to long."},
 	"disks pinned to one node": {combine(pin(0, "host-0"), pin(1, "host-0")), []string{"shared-disk-host" + plane, "pinned-disk VirtualMachine prod/control-plane-0", "pinned-disk" + second}, "control-plane-0 and control-plane-1 are pinned to host-0"},
 	"shared node":              {func(in *vmpolicy.Inventory) { in.Instances[1].Status.NodeName = "host-0" }, []string{"shared-host" + plane}, "control-plane-0 and control-plane-1 run on host-0"},
 	"updates migrate":          {combine(kubeVirt(func(k *kubevirtv1.KubeVirtSpec) { k.WorkloadUpdateStrategy.WorkloadUpdateMethods = migrating }), func(in *vmpolicy.Inventory) { migratable(&in.Instances[1]) }), []string{"live-migration" + plane}, "KubeVirt updates live-migrate control-plane-1"},
