@@ -1,7 +1,6 @@
 package vcp
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,25 +11,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // describeIneffective names the parts of the spec that have no effect on the existing members.
 func (s *scope) describeIneffective() []string {
-	affected := map[string][]string{}
+	var affected text.Groups
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] == nil || !s.Controls(m) {
 			continue
 		}
 		for _, setting := range slices.Concat(s.ineffectiveSettings(m), s.ineffectiveDiskSettings(m)) {
-			if !slices.Contains(affected[setting], m.Name) {
-				affected[setting] = append(affected[setting], m.Name)
+			if !slices.Contains(affected.Names(setting), m.Name) { // several disks can have the same setting
+				affected.Add(m.Name, setting)
 			}
 		}
 	}
 	all := slices.Clone(s.wrongSizes)
-	for _, setting := range slices.Sorted(maps.Keys(affected)) {
-		all = append(all, strings.Join(affected[setting], ", ")+": "+setting)
+	for _, setting := range slices.Sorted(slices.Values(affected.Keys())) {
+		all = append(all, strings.Join(affected.Names(setting), ", ")+": "+setting)
 	}
 	return all
 }

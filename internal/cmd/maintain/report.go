@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -131,25 +132,19 @@ func withoutRepeatedRemedies(blockers, printed []problem.Problem) (lines []strin
 
 // blockers returns each blocker once, with the nodes that it blocks. If nodes are unknown, it names the control planes.
 func (r *Report) blockers() (distinct []problem.Problem) {
-	blocked := map[problem.Problem][]string{}
-	add := func(name string, b problem.Problem) {
-		if blocked[b] == nil {
-			distinct = append(distinct, b)
-		}
-		blocked[b] = append(blocked[b], name)
-	}
+	var blocked text.Grouped[problem.Problem]
 	for _, n := range r.Nodes {
 		for _, b := range n.blockers {
-			add(n.Name, b)
+			blocked.Add(n.Name, b)
 		}
 	}
 	for _, p := range r.ControlPlanes {
 		if r.Nodes == nil && p.blocker.Exists() {
-			add(p.String(), p.blocker)
+			blocked.Add(p.String(), p.blocker)
 		}
 	}
-	for i, b := range distinct {
-		distinct[i] = b.Prefixed(strings.Join(blocked[b], ", ") + ": ")
+	for _, b := range blocked.Keys() {
+		distinct = append(distinct, b.Prefixed(strings.Join(blocked.Names(b), ", ")+": "))
 	}
 	return distinct
 }

@@ -45,14 +45,14 @@ func (s *snippet) installationWarnings() []string {
 
 // hostWarnings returns one warning for all hosts that have the same problem.
 func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string) {
-	names := map[string][]string{}
+	var problems text.Groups
 	for _, h := range s.Hosts {
 		if problem := problemOf(h); problem != "" {
-			names[problem] = append(names[problem], h.Name)
+			problems.Add(h.Name, problem)
 		}
 	}
-	for problem, hosts := range names {
-		warnings = append(warnings, text.Join(hosts, ", ", 10)+": "+problem)
+	for _, problem := range problems.Keys() {
+		warnings = append(warnings, text.Join(problems.Names(problem), ", ", 10)+": "+problem)
 	}
 	slices.Sort(warnings)
 	return warnings
@@ -79,14 +79,14 @@ func (s *snippet) usedWarnings() (warnings []string) {
 	if s.For("ipi", "ztp") {
 		format = "the installer will overwrite the disks of %s, which may contain data (%s); select others with --member"
 	}
-	names := map[record.DataReason][]string{}
+	var used text.Grouped[record.DataReason]
 	for _, h := range s.newHosts() {
 		if h.Used {
-			names[h.DataReason] = append(names[h.DataReason], h.Name)
+			used.Add(h.Name, h.DataReason)
 		}
 	}
-	for reason, hosts := range names {
-		warnings = append(warnings, fmt.Sprintf(format, strings.Join(hosts, ", "), reason))
+	for _, reason := range used.Keys() {
+		warnings = append(warnings, fmt.Sprintf(format, strings.Join(used.Names(reason), ", "), reason))
 	}
 	slices.Sort(warnings)
 	return warnings
