@@ -128,7 +128,9 @@ func (w *queryWriter) writeObject(v json.RawMessage, pos position) {
 }
 
 func (w *queryWriter) writeArray(v json.RawMessage, pos position) {
-	if pos.levels == 1 && pos.selection != nil {
+	// Nothing is expanded below the last level, so each linked resource can be cut down to the selected properties, and
+	// cached in that form. The elements share one excerpter, which hashes the selection only once.
+	if isLastLevel := pos.levels == 1; isLastLevel && pos.selection != nil {
 		pos.excerpter = newExcerpter(pos.selection)
 	}
 	_ = w.out.WriteByte('[')

@@ -35,25 +35,26 @@ func restoreRemediation(n *corev1.Node, maintenance string) {
 	}
 }
 
-// decideRemediation sets and removes the label on a node that someone else cordoned. On other nodes it changes with our
-// cordon. It returns the zero decision if there is nothing to do.
+// decideRemediation sets and removes [RemediationLabel] on a node that someone else cordoned. On other nodes the label
+// changes together with our cordon. It returns the zero decision if there is nothing to do.
 func (s *state) decideRemediation() decision {
 	if isCopy(s.HostMaintenance) {
 		return decision{}
 	}
-	var active string
-	if h := activeHost(s.HostMaintenance); h != nil {
-		active = h.Name
-	}
+	active := activeHost(s.HostMaintenance)
 	for _, h := range s.Status.Hosts {
 		node := s.Hosts[h.Name]
 		if node == nil || s.ownsCordon(h.Name) {
 			continue
 		}
-		switch ours := node.Annotations[ExcludedBy] == s.Name; {
-		case ours && h.Name != active:
+		isActive := active != nil && active.Name == h.Name
+		isExcludedByUs := node.Annotations[ExcludedBy] == s.Name
+		if isExcludedByUs && !isActive {
 			return decision{verb: allowRemediation, host: h.Name, reason: h.Name + " can be remediated again"}
-		case !ours && h.Name == active && h.Step == v1alpha1.HostDraining && s.leaseHolder == s.Name && node.Spec.Unschedulable && !isExcludedExternally(node):
+		}
+		isDraining := isActive && h.Step == v1alpha1.HostDraining && s.leaseHolder == s.Name
+		isExcluded := isExcludedByUs || isExcludedExternally(node)
+		if isDraining && node.Spec.Unschedulable && !isExcluded {
 			return decision{verb: preventRemediation, host: h.Name, reason: h.Name + " is excluded from remediation"}
 		}
 	}

@@ -30,6 +30,9 @@ func portOf(u *url.URL) string {
 
 // ForeignRedirect returns the first URL to which the source redirects a download and that must not get its login, or ""
 // if there is none. It does not contact that URL. Errors are those of [Prober.Probe].
+//
+// Deprecated: The server no longer calls it, because it learns of such a redirect while it inspects the ISO. It stays for
+// programs that use it, and has no exported replacement.
 func (p *Prober) ForeignRedirect(ctx context.Context, s Source) (foreign string, err error) {
 	if err := p.checkSource(ctx, s); err != nil {
 		return "", err

@@ -94,7 +94,9 @@ func (h *Hardware) CreatesPVC(name string) bool {
 	return slices.ContainsFunc(h.Disks, func(d Disk) bool { return d.PVC == name && d.content != contentUnknown })
 }
 
-// markBlank marks the DataVolumes of a control-plane member as blank, which is how the controller creates them.
+// markBlank marks the DataVolumes of a control-plane member as blank, because the VM has no dataVolumeTemplates that
+// describe them. The root disk may have an image instead. Only the controller's report shows that, so
+// [Machine.inheritsDisks] must be asked too.
 func (h *Hardware) markBlank() {
 	for i := range h.Disks {
 		if d := &h.Disks[i]; d.VolumeKind == "dataVolume" && !d.CDROM && !h.isMediaDrive(d.Name) {

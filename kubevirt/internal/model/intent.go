@@ -54,13 +54,19 @@ func (m *Machine) HasStartRun() bool {
 	return mayBeRequested && m.LastRun() != start.LastRun
 }
 
-// Baseline returns what a later stop through Kubernetes would change about a VM that is off or shutting down. It leaves
-// out what the server's own stop may yet change.
+// Baseline records the state of a VM that is off or shutting down, so that [Machine.WasStoppedSince] can tell later
+// whether someone has stopped it through Kubernetes. Such a stop halts the VM, adds a stop request or ends the grace period.
 func (m *Machine) Baseline(now time.Time) record.Baseline {
+	baseline := record.Baseline{Strategy: m.VM.RunStrategy}
+	if !m.IsActive() {
+		return baseline
+	}
+	// The server's own stop may yet add a stop request, which must not count as someone else's.
 	isStopInFlight := m.PendingStart.IsStopInFlight(now)
+	baseline.NoStopRequest = !m.HasRequest(ActionStop) && !isStopInFlight
+	// Likewise, its own forced stop may yet take the grace period away.
 	isForceInFlight := isStopInFlight && !m.PendingStart.Forced.IsZero()
-	baseline := record.Baseline{Strategy: m.VM.RunStrategy, NoStopRequest: m.IsActive() && !m.HasRequest(ActionStop) && !isStopInFlight}
-	if m.IsActive() && m.VMI.Hardware.GracePeriod != 0 && !isForceInFlight {
+	if m.VMI.Hardware.GracePeriod != 0 && !isForceInFlight {
 		baseline.Graceful = m.VMI.UID
 	}
 	return baseline

@@ -191,26 +191,28 @@ func terminatingStep(v *model.Volume, in MediaInput) MediaStep {
 // was down.
 const minRetryPeriod = time.Minute
 
-// attachStep handles a volume that is ready to be added to the template.
+// attachStep handles a volume that is ready to be added to the template. While the VM's state rules that out, it waits.
+// After a failed attempt it tries again. Both end with a failure once the import's time is up.
 func attachStep(m *model.Machine, v *model.Volume, in MediaInput, hotpluggable bool) MediaStep {
-	reason, deadline := m.MediaFailure.Reason, v.Created.Add(in.Timeout)
-	if tried := m.MediaFailure.Since.Add(min(minRetryPeriod, in.Timeout)); tried.After(deadline) {
-		deadline = tried
-	}
-	blocker := m.AttachBlocker()
-	if blocker != "" {
-		reason, deadline = blocker, v.Created.Add(in.Timeout)
-	}
-	switch {
-	case reason == "":
-		return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable}
-	case !in.Now.Before(deadline):
-		return MediaStep{Verb: MediaFail, Reason: "The image could not be attached to the VM: " + reason}
-	case blocker != "":
+	const failed = "The image could not be attached to the VM: "
+	deadline := v.Created.Add(in.Timeout)
+	if blocker := m.AttachBlocker(); blocker != "" {
+		if !in.Now.Before(deadline) {
+			return MediaStep{Verb: MediaFail, Reason: failed + blocker}
+		}
 		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
-	default:
-		return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable, RequeueAt: deadline}
 	}
+	failure := m.MediaFailure
+	if failure.Reason == "" {
+		return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable}
+	}
+	if retryUntil := failure.Since.Add(min(minRetryPeriod, in.Timeout)); retryUntil.After(deadline) {
+		deadline = retryUntil
+	}
+	if !in.Now.Before(deadline) {
+		return MediaStep{Verb: MediaFail, Reason: failed + failure.Reason}
+	}
+	return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable, RequeueAt: deadline}
 }
 
 // createStep handles an import that has no volume yet.
