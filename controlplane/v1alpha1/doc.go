@@ -6,7 +6,7 @@
 // Every integer in a spec needs a CEL rule: the schema alone accepts 3.0000000001 and int32 overflows, and one
 // undecodable object breaks the watch for all. Sizes and durations are strings for the same reason.
 //
-// Every reason of a condition is a constant in reason.go, with a sentence on when it is set.
+// Every reason of a condition is a constant in reason.go, and its comment becomes the manual's explanation.
 //
 // Read first: [VirtualizedControlPlaneSpec], [MemberStatus], [HostMaintenanceSpec].
 //

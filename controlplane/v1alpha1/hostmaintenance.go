@@ -161,11 +161,11 @@ type HostMaintenanceStatus struct {
 
 // The conditions of a HostMaintenance.
 const (
-	// ConditionHeld means a node is drained and held. The message names it.
+	// ConditionHeld means that a node is drained, and stays cordoned for your work. The message names it.
 	ConditionHeld = "Held"
-	// ConditionComplete means all nodes are done.
+	// ConditionComplete means that all nodes are done.
 	ConditionComplete = "Complete"
-	// ConditionFailed means the maintenance has failed or was aborted. The reason says which.
+	// ConditionFailed means that the maintenance has failed or was aborted. The reason says which.
 	ConditionFailed = "Failed"
 )
 

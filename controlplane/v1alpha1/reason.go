@@ -1,254 +1,305 @@
 package v1alpha1
 
+// `make generate` writes docs/reference/conditions.md from the comments in this file, so write them for users. It leaves
+// out the first sentence above each group, which links to the conditions that have those reasons.
+
 // Reasons of the [PreflightPassed] condition.
 const (
-	// ReasonPreflightPassed is set, with status True, when every check passed.
+	// ReasonPreflightPassed, with status True, means that every check has passed.
 	ReasonPreflightPassed = "Passed"
-	// ReasonPreflightPassedWithWarnings is set, with status True, when no check failed, but one has a warning or could
-	// not read its input.
+	// ReasonPreflightPassedWithWarnings, with status True, means that no check has failed, but one has a warning or could
+	// not read what it checks. The message lists them.
 	ReasonPreflightPassedWithWarnings = "PassedWithWarnings"
-	// ReasonPreflightFailed is set, with status False, when a check failed. The checks are repeated until none fails.
+	// ReasonPreflightFailed, with status False, means that a check has failed, and the message says which. The controller
+	// repeats the checks until none fails.
 	ReasonPreflightFailed = "Failed"
 )
 
-// Reasons of the [Provisioned] condition. Its status is False for all but the first. Of several failures, it shows the
-// one that the controller met first.
+// Reasons of the [Provisioned] condition. If several things fail, the condition shows the one that the controller met
+// first.
 const (
-	// ReasonProvisioned is set when every member has its VM, no DataVolume blocks a start, and no request failed.
-	// It has a message only if parts of the spec have no effect, such as a size that the claims cannot get.
+	// ReasonProvisioned, with status True, means that every member has its VM, and no disk keeps one from starting. There
+	// is a message only if parts of the spec have no effect, such as a size to which the PVCs cannot grow.
 	ReasonProvisioned = "Provisioned"
-	// ReasonCreating is set while a member of the spec has no VM that the control plane owns, or that VM is being deleted.
+	// ReasonCreating, with status False, means that a member does not have its VM yet, or its VM is being deleted.
 	ReasonCreating = "Creating"
-	// ReasonAwaitingDisks is set while the VMs exist, but a member's DataVolume is neither ready nor waiting for its
-	// first consumer, or a member has lost a disk.
+	// ReasonAwaitingDisks, with status False, means that the VMs exist, but a member's DataVolume is not ready yet, or a
+	// member has lost a disk. A DataVolume that only waits for its VM to start does not count.
 	ReasonAwaitingDisks = "AwaitingDisks"
-	// ReasonImportFailed is set while CDI fails to populate a disk, or spec.rootDisk.sourceRef cannot be resolved.
+	// ReasonImportFailed, with status False, means that CDI fails to fill a disk, or the DataSource in
+	// `spec.rootDisk.sourceRef` cannot be resolved.
 	ReasonImportFailed = "ImportFailed"
-	// ReasonUserDataUnusable is set when a Secret in spec.userData is missing or has no user data.
+	// ReasonUserDataUnusable, with status False, means that a Secret in `spec.userData` is missing or has no user data.
 	ReasonUserDataUnusable = "UserDataUnusable"
-	// ReasonAwaitingAdoption is set while nothing is created, because the VMs of an unmanaged control plane have this
-	// one's name in their vcp-cluster label.
+	// ReasonAwaitingAdoption, with status False, means that the controller creates nothing, because VMs that are not
+	// members already have this control plane's name in their `vcp-cluster` label. Choose another name, or adopt them with
+	// the command in the message.
 	ReasonAwaitingAdoption = "AwaitingAdoption"
-	// ReasonNameTaken is set when a VM, DataVolume, PVC, PDB or generated Secret cannot be created, because an object
-	// that does not belong to the control plane has its name.
+	// ReasonNameTaken, with status False, means that the controller cannot create a VM, DataVolume, PVC,
+	// PodDisruptionBudget or Secret, because an object that does not belong to the control plane already has that name.
 	ReasonNameTaken = "NameTaken"
-	// ReasonMACAddressTaken is set when two interfaces in the spec have the same MAC address, or a member to be created
-	// or updated would get that of another control-plane VM in the namespace.
+	// ReasonMACAddressTaken, with status False, means that two interfaces in the spec have the same MAC address, or a
+	// member would get the address of another control plane VM in the namespace.
 	ReasonMACAddressTaken = "MACAddressTaken"
-	// ReasonInvalidTemplate is set when the members' VMs cannot be built from the spec.
+	// ReasonInvalidTemplate, with status False, means that the controller cannot build the members' VMs from the spec,
+	// usually because of a mistake in `spec.template`.
 	ReasonInvalidTemplate = "InvalidTemplate"
-	// ReasonCredentialsUnusable is set when a Secret in spec.bmc.secretNames is missing, or a member's Secret lacks the
-	// credentials label or a valid user name and password.
+	// ReasonCredentialsUnusable, with status False, means that a Secret in `spec.bmc.secretNames` is missing, or a
+	// member's Secret lacks the label `kubevirt-redfish.io/bmc-credentials=true` or a valid user name and password.
 	ReasonCredentialsUnusable = "CredentialsUnusable"
-	// ReasonCrossNamespaceReference is set when a name in spec.bmc.secretNames contains a slash, as in NAMESPACE/NAME.
+	// ReasonCrossNamespaceReference, with status False, means that a name in `spec.bmc.secretNames` contains a slash. The
+	// Secrets must be in the control plane's own namespace.
 	ReasonCrossNamespaceReference = "CrossNamespaceReference"
-	// ReasonNewerVersion is set when a member needs an update, but a newer version of the controller wrote its VM.
+	// ReasonNewerVersion, with status False, means that a member's VM needs an update, but a newer version of the
+	// controller has written it, so this version leaves it alone. That can happen after a rollback.
 	ReasonNewerVersion = "NewerVersion"
-	// ReasonRequestFailed is set after any other failure, usually of an API request. The message has the error.
-	// That includes a request with which the controller tried to move a member for a drain.
+	// ReasonRequestFailed, with status False, means that something else has failed, usually a request to the Kubernetes
+	// API, and the message has the error. This includes the requests with which the controller moves a member for a drain.
 	ReasonRequestFailed = "RequestFailed"
 )
 
-// Reasons of the [Placed] condition. Its status is False for all but the first.
+// Reasons of the [Placed] condition.
 const (
-	// ReasonPlaced is set when every member has a node that it shares with no other member.
+	// ReasonPlaced, with status True, means that every member is on a node that has no other member of this control plane.
+	// The message lists the nodes.
 	ReasonPlaced = "Placed"
-	// ReasonAwaitingHost is set while a member is unschedulable and a node where it could run is under maintenance, as
-	// in a drain without a spare node.
+	// ReasonAwaitingHost, with status False, means that a member cannot be scheduled until a node returns from
+	// maintenance. This is normal during a drain if there is no spare node.
 	ReasonAwaitingHost = "AwaitingHost"
-	// ReasonNoFreeHost is set while a member is unschedulable and no such node explains that.
+	// ReasonNoFreeHost, with status False, means that a member cannot be scheduled, and no maintenance explains that. The
+	// message has the scheduler's explanation.
 	ReasonNoFreeHost = "NoFreeHost"
-	// ReasonSharedHost is set while no member is unschedulable, but two are on the same node.
+	// ReasonSharedHost, with status False, means that two members are on the same node, so the failure of that node would
+	// take down both.
 	ReasonSharedHost = "SharedHost"
-	// ReasonNotRunning is set while a member has no node for any other reason, for example because it is off.
+	// ReasonNotRunning, with status False, means that a member has no node for another reason, for example because it is
+	// powered off.
 	ReasonNotRunning = "NotRunning"
 )
 
-// Reasons of the [Installing] condition. The first that applies is set.
+// Reasons of the [Installing] condition. If several reasons apply, the condition has the first of them.
 const (
-	// ReasonGuestAgentNotConnected is set, with status True, when a member in phase Installing has run from its disk for
-	// startTimeout without a guest agent.
+	// ReasonGuestAgentNotConnected, with status True, means that a new member has run from its disk for
+	// `health.startTimeout`, and its guest agent has not connected. Check that the guest runs qemu-guest-agent.
 	ReasonGuestAgentNotConnected = "GuestAgentNotConnected"
-	// ReasonInstalling is set, with status True, while a member is in phase Installing.
+	// ReasonInstalling, with status True, means that a member runs an installer, or it runs and has never been healthy.
 	ReasonInstalling = "Installing"
-	// ReasonInstallTimeout is set, with status False, while a member is in phase Stalled.
+	// ReasonInstallTimeout, with status False, means that a member is still not installed after `health.installTimeout`.
+	// Its phase is then `Stalled`.
 	ReasonInstallTimeout = "InstallTimeout"
-	// ReasonDisksMayHoldData is set, with status False, while a member that is not known to be installed has used disks,
-	// for example after a restore. An installer would overwrite them.
+	// ReasonDisksMayHoldData, with status False, means that a member is not known to be installed, but its disks have been
+	// used, for example before a restore. An installer would overwrite them.
 	ReasonDisksMayHoldData = "DisksMayHoldData"
-	// ReasonAwaitingInstaller is set, with status True, while a member is neither installed nor leaving, for example
-	// because it has never been powered on.
+	// ReasonAwaitingInstaller, with status True, means that a member has yet to be installed, for example because it has
+	// never been powered on. A member that starts from a disk image needs no installer, and counts as installed once it
+	// has been healthy.
 	ReasonAwaitingInstaller = "AwaitingInstaller"
-	// ReasonInstalled is set, with status False, when every member that is not leaving is installed.
+	// ReasonInstalled, with status False, means that every member is installed, apart from any that a scale-down is
+	// removing.
 	ReasonInstalled = "Installed"
 )
 
-// Reasons of the [Available] condition. The first that applies is set. Leaving members do not count. These are also the
-// states of a control plane in the metrics and in the output of the status command.
+// Reasons of the [Available] condition. If several reasons apply, the condition has the first of them. Members that
+// have left etcd for a scale-down do not count. The metrics and `kubevirt-redfish status` show this reason as the
+// state of the control plane.
 const (
-	// ReasonHealthy is set, with status True, while all members are healthy and no other etcd voter fails.
+	// ReasonHealthy, with status True, means that all members are healthy. If etcd has voters that are not members, none
+	// of those fails either.
 	ReasonHealthy = "Healthy"
-	// ReasonQuorumHeld is set, with status True, while a quorum of members is installed, and passes every check, is migrating
-	// or has an etcd that the target cluster shows to work.
+	// ReasonQuorumHeld, with status True, means that the control plane still has its quorum, although not everything is
+	// healthy. An installed member counts towards the quorum if it passes its checks, if it is being live-migrated, or if
+	// the target cluster shows that its etcd works.
 	ReasonQuorumHeld = "QuorumHeld"
-	// ReasonNotInstalled is set, with status False, while less than a quorum of members is installed.
+	// ReasonNotInstalled, with status False, means that too few members are installed to form a quorum. Every new control
+	// plane begins like this.
 	ReasonNotInstalled = "NotInstalled"
-	// ReasonStopped is set, with status False, while all members that have a VM are powered off or shutting down to stay
-	// off, and they are a quorum.
+	// ReasonStopped, with status False, means that the control plane has been shut down. Every member that has a VM is
+	// powered off or is powering off, and there are enough of them to form a quorum again.
 	ReasonStopped = "Stopped"
-	// ReasonUnknown is set, with status Unknown, while quorum depends on members in phase Unknown, or on starting ones that
-	// do not pass their checks yet. It is also set if the target cluster answers although a majority of the members is down.
+	// ReasonUnknown, with status Unknown, means that the controller cannot tell whether there is a quorum. Either that
+	// depends on members that are still booting or have the phase `Unknown`, or the target cluster answers although a
+	// majority of the members seems to be down.
 	ReasonUnknown = "Unknown"
-	// ReasonQuorumLost is set, with status False, while a quorum of members is installed, but a majority is known to be down.
+	// ReasonQuorumLost, with status False, means that the control plane was installed, and a majority of its members is
+	// known to be down. The target cluster's etcd does not work until enough of them are back.
 	ReasonQuorumLost = "QuorumLost"
 )
 
-// Reasons of the [Degraded] condition. Its status is True for all but the first. A member is degraded if it is stalled,
-// or installed and neither healthy nor leaving. A reason that starts with Member ends with the [MemberPhase] of the
-// first degraded member that no drain explains.
+// Reasons of the [Degraded] condition. A member is degraded if it is installed but not healthy, or if its installation
+// has timed out. Members that have left etcd for a scale-down do not count. A reason that starts with `Member` names
+// the phase of the first degraded member that is not down because of a drain.
 const (
-	// ReasonAsExpected is set while no member has lost a disk, and none is degraded or all are powered off.
+	// ReasonAsExpected, with status False, means that no member is degraded, or the whole control plane has been shut
+	// down. No member has lost a disk.
 	ReasonAsExpected = "AsExpected"
-	// ReasonDiskLost is set while a claim of a used member is terminating, missing or not the one that it ran on. It
-	// outranks the other reasons.
+	// ReasonDiskLost, with status True, means that a PVC that may hold a member's data is missing, is being deleted, or is
+	// not the one that the member ran on. This reason takes precedence over the others.
 	ReasonDiskLost = "DiskLost"
-	// ReasonHostMaintenance is set while every degraded member is stopping on a cordoned node or waiting for one, and
-	// while the only degraded member starts again after that. The drain need not come from a HostMaintenance. It is not
-	// set if a member could run on a node that has failed.
+	// ReasonHostMaintenance, with status True, means that a drain explains why members are down: each is stopping on a
+	// cordoned node or waiting for one, or the only degraded member is starting again afterwards. This applies to any
+	// drain, and not only to that of a HostMaintenance. It does not apply if the member could run on a node that has
+	// failed.
 	ReasonHostMaintenance = "HostMaintenance"
-	// ReasonEtcdVoterFailing is set while no member is degraded, but a control plane node of the target cluster that is not a
-	// member fails a check and may vote in etcd.
+	// ReasonEtcdVoterFailing, with status True, means that no member is degraded, but the target cluster has another
+	// control plane Node that fails a check and may still vote in etcd.
 	ReasonEtcdVoterFailing = "EtcdVoterFailing"
-	// ReasonMemberMissing is set while an installed member has no VM.
+	// ReasonMemberMissing, with status True, means that an installed member has no VM.
 	ReasonMemberMissing = "MemberMissing"
-	// ReasonMemberOff is set while an installed member is powered off.
+	// ReasonMemberOff, with status True, means that an installed member is powered off.
 	ReasonMemberOff = "MemberOff"
-	// ReasonMemberPending is set while an installed member is waiting to run.
+	// ReasonMemberPending, with status True, means that an installed member is powered on but does not run yet, for
+	// example because it has no node.
 	ReasonMemberPending = "MemberPending"
-	// ReasonMemberStalled is set while a member has been installing for longer than installTimeout.
+	// ReasonMemberStalled, with status True, means that a member has been installing for longer than
+	// `health.installTimeout`.
 	ReasonMemberStalled = "MemberStalled"
-	// ReasonMemberStarting is set while an installed member runs, but is not yet ready and stable.
+	// ReasonMemberStarting, with status True, means that an installed member runs, but has not yet passed its checks for
+	// `health.stabilization`.
 	ReasonMemberStarting = "MemberStarting"
-	// ReasonMemberUnhealthy is set while an installed member fails a check, after it was healthy or startTimeout passed.
+	// ReasonMemberUnhealthy, with status True, means that an installed member fails a check, although it was healthy
+	// before or has had `health.startTimeout` to start.
 	ReasonMemberUnhealthy = "MemberUnhealthy"
-	// ReasonMemberUnknown is set while an installed member passes its own checks, but the target cluster gives no conclusive answer.
+	// ReasonMemberUnknown, with status True, means that an installed member looks fine from the hosting cluster, but the
+	// target cluster gives no conclusive answer about it.
 	ReasonMemberUnknown = "MemberUnknown"
-	// ReasonMemberMigrating is set while an installed member is being live-migrated.
+	// ReasonMemberMigrating, with status True, means that an installed member is being live-migrated.
 	ReasonMemberMigrating = "MemberMigrating"
-	// ReasonMemberStopping is set while an installed member shuts down on a node that is not cordoned.
+	// ReasonMemberStopping, with status True, means that an installed member is shutting down on a node that is not
+	// cordoned.
 	ReasonMemberStopping = "MemberStopping"
-	// ReasonMemberLost is set while an installed member is on a node that is not ready.
+	// ReasonMemberLost, with status True, means that an installed member is on a node that is not ready.
 	ReasonMemberLost = "MemberLost"
 )
 
-// Reasons of the [Drainable] condition. Its status is False for all but the first. The message is the one that a drain
-// would get. These are also the reasons in the metrics.
+// Reasons of the [Drainable] condition. While the condition is false, its message is the one that a drain would get.
+// The metrics use the same reasons.
 const (
-	// ReasonNoMemberBlocked is set while a drain of any member's node could finish.
+	// ReasonNoMemberBlocked, with status True, means that you could drain the node of any one member now.
 	ReasonNoMemberBlocked = "NoMemberBlocked"
-	// ReasonMemberRestarting is set while drains would wait for a member that stops, starts, migrates or waits for a
-	// cordoned node, and is within its time limit.
+	// ReasonMemberRestarting, with status False, means that a drain would wait for a member that is expected back: it is
+	// stopping, starting or migrating within its time limit, or it waits for a cordoned node.
 	ReasonMemberRestarting = "MemberRestarting"
-	// ReasonMemberInstalling is set while they would wait for an installation, which installTimeout limits.
+	// ReasonMemberInstalling, with status False, means that a drain would wait for a member's installation, for at most
+	// `health.installTimeout`.
 	ReasonMemberInstalling = "MemberInstalling"
-	// ReasonMemberUnavailable is set while they would wait for a member that is not healthy for any other reason.
+	// ReasonMemberUnavailable, with status False, means that a drain would wait for a member that is not healthy and may
+	// need your help. The message says what is wrong with it.
 	ReasonMemberUnavailable = "MemberUnavailable"
-	// ReasonTargetClusterUpdating is set while the target cluster updates a member, or has cordoned its node.
+	// ReasonTargetClusterUpdating, with status False, means that the target cluster may be about to take a member down
+	// itself, because it is updating that member or has cordoned its Node.
 	ReasonTargetClusterUpdating = "TargetClusterUpdating"
-	// ReasonEtcdVoterUnavailable is set while a control plane node of the target cluster that is not a member may vote in etcd,
-	// and is not known to work.
+	// ReasonEtcdVoterUnavailable, with status False, means that the target cluster has a control plane Node that is not a
+	// member, may vote in etcd, and is not known to work. If that server is gone for good, remove it from etcd and then
+	// delete its Node.
 	ReasonEtcdVoterUnavailable = "EtcdVoterUnavailable"
-	// ReasonDowntimeNotAllowed is set while the control plane has no member to spare, and spec.allowDowntime is not set.
+	// ReasonDowntimeNotAllowed, with status False, means that the control plane has no member to spare, so a drain would
+	// stop the target cluster. Set `spec.allowDowntime` to accept that.
 	ReasonDowntimeNotAllowed = "DowntimeNotAllowed"
-	// ReasonMemberCannotRestart is set while a member would not come back with its data on another node, for example
-	// because of its run strategy or its disks.
+	// ReasonMemberCannotRestart, with status False, means that a member would not come back with its data on another node,
+	// for example because of its run strategy or its disks.
 	ReasonMemberCannotRestart = "MemberCannotRestart"
-	// ReasonDisruptionBudget is set while PodDisruptionBudgets would deny every eviction.
+	// ReasonDisruptionBudget, with status False, means that PodDisruptionBudgets would deny every eviction, because one
+	// can never be met or several select the members.
 	ReasonDisruptionBudget = "DisruptionBudget"
 )
 
-// Reasons of the [Progressing] condition. Its status is True unless stated otherwise.
+// Reasons of the [Progressing] condition.
 const (
-	// ReasonUpToDate is set, with status False, when no change is waiting and spec.paused is not set.
+	// ReasonUpToDate, with status False, means that the controller has no change left to make. This says nothing about the
+	// members' health.
 	ReasonUpToDate = "UpToDate"
-	// ReasonInvalidSpec is set, with status False, when the members' VMs cannot be built from the spec, or would share a
-	// MAC address. The Provisioned condition has the details.
+	// ReasonInvalidSpec, with status False, means that the members stay as they are, because their VMs cannot be built
+	// from the spec or would share a MAC address. The `Provisioned` condition has the details.
 	ReasonInvalidSpec = "InvalidSpec"
-	// ReasonPaused is set while spec.paused is set. The status is True if that holds back a change, and otherwise False.
+	// ReasonPaused, with status True or False, means that `spec.paused` is set. The status is true if that holds back a
+	// change.
 	ReasonPaused = "Paused"
-	// ReasonBudgeting is set while the PDB is being created or updated, which precedes every other step.
+	// ReasonBudgeting, with status True, means that the controller is creating or updating the PodDisruptionBudget, which
+	// it does before any other step.
 	ReasonBudgeting = "Budgeting"
-	// ReasonCreatingMember is set while the next step is to create a member's VM, or to take an existing one back.
+	// ReasonCreatingMember, with status True, means that the controller is about to create a member's VM, or to take back
+	// a VM that was a member before.
 	ReasonCreatingMember = "Creating"
-	// ReasonRollingOut is set while a member is updated or restarted, or waits for that, for a changed spec, on
-	// request or because it hangs. It stays until the last member has recovered.
+	// ReasonRollingOut, with status True, means that the controller is updating or restarting the members one at a time,
+	// or is waiting until it may. It does so after a change of the spec, on request, or for a member that hangs. The
+	// reason stays until the last member has recovered.
 	ReasonRollingOut = "RollingOut"
-	// ReasonRestartRequired is set when a member needs a restart that would take the control plane down, and
-	// spec.allowDowntime does not permit that.
+	// ReasonRestartRequired, with status True, means that a member needs a restart, but that would take the control plane
+	// down. Restart it yourself at a suitable time, or set `spec.allowDowntime`.
 	ReasonRestartRequired = "RestartRequired"
-	// ReasonConfirmationRequired is set while a rollout waits for a confirmation, because the spec changes the identity
-	// or disks of a member that may contain data, or because such a member would get a new VM, or has another or a restored disk.
+	// ReasonConfirmationRequired, with status True, means that the next step could cost a member its data or its identity,
+	// so the controller waits for you to confirm it. That happens if the spec changes the networks, firmware or disks of a
+	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. The
+	// message has the command that confirms.
 	ReasonConfirmationRequired = "ConfirmationRequired"
-	// ReasonAddressesLost is set while a rollout waits for a confirmation, because a healthy member has none of its
-	// known addresses.
+	// ReasonAddressesLost, with status True, means that the rollout has stopped, because a member looks healthy but has
+	// none of its earlier IP addresses. Correct the network, or confirm the new addresses with the command in the message.
 	ReasonAddressesLost = "AddressesLost"
-	// ReasonAwaitingEtcdRemoval is set while a member beyond spec.replicas is not known to have left etcd.
+	// ReasonAwaitingEtcdRemoval, with status True, means that you have lowered `spec.replicas`, and a surplus member is
+	// not yet known to have left etcd. Its VM stays until it has.
 	ReasonAwaitingEtcdRemoval = "AwaitingEtcdRemoval"
-	// ReasonScalingDown is set when the deletion of a member that has left etcd is requested, and while that waits for
-	// another installed member to be healthy.
+	// ReasonScalingDown, with status True, means that the controller is deleting a surplus member, or waits for the
+	// remaining members to be healthy before it does.
 	ReasonScalingDown = "ScalingDown"
-	// ReasonDeleting is set while a member's VM is terminating, whoever deleted it.
+	// ReasonDeleting, with status True, means that a member's VM is being deleted, by the controller or by someone else.
 	ReasonDeleting = "Deleting"
 )
 
 // Reasons of the [Compliant] condition.
 const (
-	// ReasonNoFindings is set, with status True, when lint finds nothing outside spec.acceptedRules.
+	// ReasonNoFindings, with status True, means that the members break no rule, apart from those in `spec.acceptedRules`.
 	ReasonNoFindings = "NoFindings"
-	// ReasonFindings is set, with status False, when lint finds something outside spec.acceptedRules.
+	// ReasonFindings, with status False, means that a member breaks a rule that is not in `spec.acceptedRules`. The
+	// message lists the findings.
 	ReasonFindings = "Findings"
-	// ReasonMembersMissing is set, with status Unknown, while lint does not run because a member has no VM.
+	// ReasonMembersMissing, with status Unknown, means that the rules are not checked, because a member has no VM.
 	ReasonMembersMissing = "MembersMissing"
 )
 
-// Reasons of the [EtcdVerified] condition. Its status is False for all but the first.
+// Reasons of the [EtcdVerified] condition.
 const (
-	// ReasonEtcdVerified is set when the last check of the target cluster would have noticed a failed etcd. It does not mean
-	// that etcd is healthy. It has a message only if a control plane node is neither a member nor an etcd voter.
+	// ReasonEtcdVerified, with status True, means that the last check of the target cluster would have noticed a failed
+	// etcd. It does not mean that etcd is healthy. There is a message only if the target cluster has a control plane Node
+	// that is neither a member nor an etcd voter.
 	ReasonEtcdVerified = "EtcdVerified"
-	// ReasonAwaitingInstallation is set while no target cluster is connected, and less than a quorum of members is
-	// installed or stalled.
+	// ReasonAwaitingInstallation, with status False, means that there is no target cluster to connect yet, because too
+	// few members are installed. A stalled member counts as installed here, since it may only lack a guest agent.
 	ReasonAwaitingInstallation = "AwaitingInstallation"
-	// ReasonEtcdNotVerified is set while no target cluster is connected, it does not answer, it shows only its nodes or the
-	// connection lacks permissions, although a quorum of members is installed or stalled.
+	// ReasonEtcdNotVerified, with status False, means that a failed etcd could go unnoticed. The target cluster is not
+	// connected, does not answer or shows only its Nodes, or the connection lacks a permission. The message says which.
 	ReasonEtcdNotVerified = "EtcdNotVerified"
 )
 
-// Reasons of [ConditionComplete] and [ConditionFailed], which are the [MaintenancePhase]. [ConditionHeld] has the same
-// reason while no node is being worked on. The status is False unless stated otherwise.
+// Reasons of [ConditionComplete], [ConditionFailed] and [ConditionHeld], which are the [MaintenancePhase]. These
+// reasons repeat `status.phase`. `Held` has them only while the maintenance is not working on a node. A condition that
+// the table does not name as true is false.
 const (
-	// ReasonMaintenanceRunning is set while the maintenance has neither paused nor ended.
+	// ReasonMaintenanceRunning, with status False, means that the maintenance has neither paused nor ended.
 	ReasonMaintenanceRunning = string(MaintenanceRunning)
-	// ReasonMaintenancePaused is set while spec.paused keeps the maintenance from starting its next node or restart.
+	// ReasonMaintenancePaused, with status False, means that `spec.paused` keeps the maintenance from starting its next
+	// node, or its next restart of a member.
 	ReasonMaintenancePaused = string(MaintenancePaused)
-	// ReasonMaintenanceSucceeded is set when all nodes are done and any rebalancing has ended. Complete is then True.
+	// ReasonMaintenanceSucceeded, with status True for `Complete`, means that all nodes are done, and so are any restarts
+	// that `spec.rebalance` asks for.
 	ReasonMaintenanceSucceeded = string(MaintenanceSucceeded)
-	// ReasonMaintenanceFailed is set when the maintenance has ended because its nodes could not be selected, a node
-	// failed, or rebalancing timed out. Failed is then True.
+	// ReasonMaintenanceFailed, with status True for `Failed`, means that the maintenance has ended, because its nodes
+	// could not be selected, a node has failed, or the restarts for `spec.rebalance` have timed out.
 	ReasonMaintenanceFailed = string(MaintenanceFailed)
-	// ReasonMaintenanceAborted is set once spec.abort has ended the maintenance and its cordons are removed. Failed is
-	// then True.
+	// ReasonMaintenanceAborted, with status True for `Failed`, means that `spec.abort` has ended the maintenance, and its
+	// cordons are removed.
 	ReasonMaintenanceAborted = string(MaintenanceAborted)
 )
 
-// Reasons of [ConditionHeld] while a node is being worked on, which are that node's [HostStep].
+// Reasons of [ConditionHeld], which are a [HostStep]. While the maintenance is working on a node, the reason is that
+// node's step.
 const (
-	// ReasonHostChecking is set, with status False, while the maintenance waits until the node is safe to drain.
+	// ReasonHostChecking, with status False, means that the maintenance waits until the node is safe to drain.
 	ReasonHostChecking = string(HostChecking)
-	// ReasonHostDraining is set, with status False, while the node is cordoned and its pods are evicted.
+	// ReasonHostDraining, with status False, means that the maintenance is cordoning the node and evicting its pods.
 	ReasonHostDraining = string(HostDraining)
-	// ReasonHostHolding is set, with status True, while the node is drained and held.
+	// ReasonHostHolding, with status True, means that the node is drained, and you can work on it.
 	ReasonHostHolding = string(HostHolding)
-	// ReasonHostReturning is set, with status False, while the node returns to service and its members recover.
+	// ReasonHostReturning, with status False, means that the node is returning to service, and the maintenance waits for
+	// its members to recover.
 	ReasonHostReturning = string(HostReturning)
 )

@@ -80,17 +80,12 @@ func (d declarations) reasons() map[string][]string {
 	return all
 }
 
-func TestEveryReasonSaysWhenItIsSet(t *testing.T) {
+// The manual is generated from reason.go. Its test, in test/docs, requires an explanation of each reason there.
+func TestEveryReasonIsDeclaredInOneFile(t *testing.T) {
 	d := readDeclarations(t)
 	for _, declaration := range d.reasonFile.Decls {
-		group := declaration.(*ast.GenDecl)
-		require.Regexp(t, `^Reasons of (the )?\[`, group.Doc.Text())
-		for _, spec := range group.Specs {
-			reason := spec.(*ast.ValueSpec)
-			require.Len(t, reason.Names, 1)
-			name := reason.Names[0].Name
-			require.Regexp(t, `(?s)^`+name+` is set\b.+\.\n$`, reason.Doc.Text())
-			delete(d.values, name)
+		for _, spec := range declaration.(*ast.GenDecl).Specs {
+			delete(d.values, spec.(*ast.ValueSpec).Names[0].Name)
 		}
 	}
 	for name := range d.values {
@@ -150,28 +145,5 @@ func TestEveryPhaseAndStepThatBecomesAReasonIsDeclared(t *testing.T) {
 				require.Contains(t, d.reasons()[c.condition], c.prefix+value, name)
 			}
 		}
-	}
-}
-
-func TestManualListsTheReasonsOfEachCondition(t *testing.T) {
-	listed := map[string][]string{}
-	for _, page := range []string{"reference/control-planes.md", "reference/maintenance.md"} {
-		text, err := os.ReadFile("../../docs/" + page)
-		require.NoError(t, err)
-		table := regexp.MustCompile(`\| Condition \| Reasons.*\n.*\n((?:\|.*\n)+)`).FindSubmatch(text)
-		require.NotNil(t, table, page)
-		for row := range strings.Lines(string(table[1])) {
-			words := quotedWord.FindAllStringSubmatch(row, -1)
-			condition := words[0][1]
-			for _, word := range words[1:] {
-				listed[condition] = append(listed[condition], word[1])
-			}
-		}
-	}
-	declared := readDeclarations(t).reasons()
-	require.Len(t, listed, len(declared))
-	for condition, reasons := range declared {
-		require.Subset(t, listed[condition], reasons, condition)
-		require.Subset(t, reasons, listed[condition], condition)
 	}
 }

@@ -30,25 +30,27 @@ type VirtualizedControlPlaneStatus struct {
 
 // The conditions of a VirtualizedControlPlane.
 const (
-	// PreflightPassed means the hosting cluster meets the spec's requirements. It blocks nothing.
+	// PreflightPassed means that the hosting cluster has what the spec needs, according to the preflight checks. The
+	// controller creates the members even if a check fails.
 	PreflightPassed = "PreflightPassed"
-	// Provisioned means the VMs, disks, PDB and credentials exist.
+	// Provisioned means that the members' VMs, disks and BMC credentials exist, and so does their PodDisruptionBudget.
 	Provisioned = "Provisioned"
-	// Placed means each member has its own node.
+	// Placed means that each member has a node of its own.
 	Placed = "Placed"
-	// Installing means members are running or awaiting an installer.
+	// Installing means that a member is being installed, or is waiting for an installer.
 	Installing = "Installing"
-	// Available means a quorum of members is known to work. It is unknown without evidence either way.
+	// Available means that a quorum of members is known to work. The status is unknown if there is no evidence either way.
 	Available = "Available"
-	// Degraded means a member which should be healthy by now is not, or another etcd voter fails.
+	// Degraded means that a member that should be healthy is not, or that an etcd voter which is not a member fails.
 	Degraded = "Degraded"
-	// Drainable means no member would block a drain of its node.
+	// Drainable means that no member would make a drain of its node wait.
 	Drainable = "Drainable"
-	// Progressing means a change of the spec or a requested restart has not reached all members.
+	// Progressing means that a change of the spec or a requested restart has not yet reached all members.
 	Progressing = "Progressing"
-	// Compliant means lint has no findings.
+	// Compliant means that the members follow the rules of `kubevirt-redfish lint`. Its warnings do not count.
 	Compliant = "Compliant"
-	// EtcdVerified means the members' health includes the target cluster's view of etcd.
+	// EtcdVerified means that the controller asks the target cluster about etcd, so a member with a failed etcd does not
+	// count as healthy.
 	EtcdVerified = "EtcdVerified"
 )
 

@@ -8,121 +8,138 @@ const Unspecified Cause = "Unspecified"
 
 // The member does not run.
 const (
-	// VMMissing means that it has no VM.
+	// VMMissing means that the member has no VM.
 	VMMissing Cause = "VMMissing"
-	// PoweredOff means that it is powered off.
+	// PoweredOff means that the member is powered off.
 	PoweredOff Cause = "PoweredOff"
-	// Pending means that it is about to start.
+	// Pending means that the member is powered on and about to start.
 	Pending Cause = "Pending"
-	// Stopping means that it is shutting down.
+	// Stopping means that the member is shutting down.
 	Stopping Cause = "Stopping"
-	// Evicting means that its eviction has just been admitted.
+	// Evicting means that an eviction of the member has just been allowed, so it is about to shut down.
 	Evicting Cause = "Evicting"
-	// NodeLost means that its node is not ready.
+	// NodeLost means that the member's node is not ready. The guest may still be running there.
 	NodeLost Cause = "NodeLost"
-	// VMFailure means that KubeVirt cannot create its VMI.
+	// VMFailure means that KubeVirt cannot create the member's VMI. The message has KubeVirt's error.
 	VMFailure Cause = "VMFailure"
-	// VMIFailure means that KubeVirt cannot start its VMI.
+	// VMIFailure means that the member's VMI exists, but KubeVirt cannot start it. The message has KubeVirt's error.
 	VMIFailure Cause = "VMIFailure"
-	// CrashLoop means that its VMI has failed repeatedly.
+	// CrashLoop means that the member's VMI has failed several times in a row.
 	CrashLoop Cause = "CrashLoop"
-	// StorageMigrationInterrupted means that KubeVirt does not start it after an interrupted storage migration.
+	// StorageMigrationInterrupted means that a move of the member's disks to other storage was interrupted. KubeVirt does
+	// not start the VM until it has its original PVCs again.
 	StorageMigrationInterrupted Cause = "StorageMigrationInterrupted"
-	// PVCNotFound means that its VMI waits for the PVC of a new disk or an ISO.
+	// PVCNotFound means that the member waits for a PVC that does not exist yet, for a new disk or an ISO.
 	PVCNotFound Cause = "PVCNotFound"
-	// AwaitingConfirmation means that it waits for its VM or disks to be restored, or for a confirmation.
+	// AwaitingConfirmation means that the member may have had data, and the controller waits until you restore its VM or
+	// disks, or confirm that it may go on. The `Progressing` condition has the details.
 	AwaitingConfirmation Cause = "AwaitingConfirmation"
-	// DiskImporting means that CDI is still populating one of its disks.
+	// DiskImporting means that CDI is still filling one of the member's disks.
 	DiskImporting Cause = "DiskImporting"
-	// DiskImportFailed means that CDI fails to populate its disks.
+	// DiskImportFailed means that CDI fails to fill one of the member's disks. The `Provisioned` condition has the error.
 	DiskImportFailed Cause = "DiskImportFailed"
-	// AwaitingUserData means that it cannot start until its user data Secret is usable.
+	// AwaitingUserData means that the member cannot start, because the Secret with its user data is missing or empty.
 	AwaitingUserData Cause = "AwaitingUserData"
-	// StartTimeout means that it has been pending for longer than `health.startTimeout`.
+	// StartTimeout means that the member is powered on, but still does not run after `health.startTimeout`.
 	StartTimeout Cause = "StartTimeout"
-	// StopTimeout means that it is still stopping when its grace period and then `health.startTimeout` have passed.
+	// StopTimeout means that the member is still shutting down, although its grace period ended more than
+	// `health.startTimeout` ago.
 	StopTimeout Cause = "StopTimeout"
 )
 
 // The member cannot be scheduled.
 const (
-	// NodeUnderMaintenance means that it needs a node that is cordoned or tainted for a drain.
+	// NodeUnderMaintenance means that the member waits for a node that is cordoned, or tainted for a drain.
 	NodeUnderMaintenance Cause = "NodeUnderMaintenance"
-	// NodeFailed means that it needs a node that has failed.
+	// NodeFailed means that the member waits for a node that has failed.
 	NodeFailed Cause = "NodeFailed"
-	// LocalDisks means that the nodes that can reach its disks do not take it.
+	// LocalDisks means that only certain nodes can reach the member's disks, and it cannot be scheduled on any of them.
 	LocalDisks Cause = "LocalDisks"
-	// LocalISO means that an ISO on node-local storage ties it to one node, which also keeps a running member from being evicted.
+	// LocalISO means that the member's ISO is on node-local storage, which ties the member to one node. This also keeps a
+	// running member from being evicted. Eject the ISO.
 	LocalISO Cause = "LocalISO"
-	// NoNode means that no node fits for another reason.
+	// NoNode means that no node fits the member for another reason, such as a lack of memory.
 	NoNode Cause = "NoNode"
 )
 
 // The hosting cluster finds a problem in a running member.
 const (
-	// InstallerRunning means that it has booted from CD or network.
+	// InstallerRunning means that the member has booted from a CD or the network, so it is taken to run an installer.
 	InstallerRunning Cause = "InstallerRunning"
-	// InstallerMayBeRunning means that nothing shows whether it runs an installer or the installed system.
+	// InstallerMayBeRunning means that the controller cannot tell whether the member runs an installer or the installed
+	// system.
 	InstallerMayBeRunning Cause = "InstallerMayBeRunning"
-	// Stabilizing means that it passes every check, but has not done so for `health.stabilization`.
+	// Stabilizing means that the member passes every check. It becomes healthy once it has done so for
+	// `health.stabilization`.
 	Stabilizing Cause = "Stabilizing"
-	// Migrating means that it is being live-migrated.
+	// Migrating means that the member is being live-migrated.
 	Migrating Cause = "Migrating"
-	// MigrationTimeout means that its live migration has taken longer than `health.startTimeout`.
+	// MigrationTimeout means that the member's live migration has taken longer than `health.startTimeout`.
 	MigrationTimeout Cause = "MigrationTimeout"
-	// Paused means that its VM is paused.
+	// Paused means that the member's VM is paused.
 	Paused Cause = "Paused"
-	// IOError means that its VM is paused after an I/O error.
+	// IOError means that the member's VM is paused after an I/O error. KubeVirt resumes it once its storage works again.
 	IOError Cause = "IOError"
-	// AgentDisconnected means that its guest agent is not connected.
+	// AgentDisconnected means that the member's guest agent is not connected.
 	AgentDisconnected Cause = "AgentDisconnected"
-	// ProbeFailing means that its readiness probe fails.
+	// ProbeFailing means that the member's readiness probe fails.
 	ProbeFailing Cause = "ProbeFailing"
-	// DiskLost means that one of its PVCs is missing, is being deleted or is not the one that it ran on.
+	// DiskLost means that one of the member's PVCs is missing, is being deleted or is not the one that it ran on.
 	DiskLost Cause = "DiskLost"
-	// DiskRestored means that it runs on a restored disk, whose etcd data may be out of date.
+	// DiskRestored means that the member runs on a disk from a snapshot or a backup, whose etcd data may be out of date.
 	DiskRestored Cause = "DiskRestored"
-	// NotAMember means that the VM only has the control plane's label, as a clone does.
+	// NotAMember means that the VM has the control plane's label but is not one of its members. A clone of a member is an
+	// example.
 	NotAMember Cause = "NotAMember"
 )
 
 // The target cluster gives no conclusive answer.
 const (
-	// TargetOutOfScope means that the controller is limited to other namespaces.
+	// TargetOutOfScope means that the controller does not check the target cluster, because it does not manage this
+	// namespace. Add the namespace to the chart value `managedNamespaces`.
 	TargetOutOfScope Cause = "TargetOutOfScope"
-	// TargetNotChecked means that no check has run since the member started.
+	// TargetNotChecked means that the controller has not checked the target cluster since the member started. Wait for the
+	// next check.
 	TargetNotChecked Cause = "TargetNotChecked"
-	// TargetCheckExpired means that the last check is too old.
+	// TargetCheckExpired means that the last check of the target cluster is too old to rely on. Check that the controller
+	// runs.
 	TargetCheckExpired Cause = "TargetCheckExpired"
-	// TargetQueryFailed means that the kubeconfig Secret is unusable, or a request has failed.
+	// TargetQueryFailed means that the controller cannot query the target cluster, because the Secret with its kubeconfig
+	// is unusable or a request has failed.
 	TargetQueryFailed Cause = "TargetQueryFailed"
-	// TargetNotWatchedYet means that the controller has not yet seen the Leases change.
+	// TargetNotWatchedYet means that the controller has only just begun to watch the target cluster, and cannot tell yet
+	// whether the Leases there are being renewed. Wait for the next check.
 	TargetNotWatchedYet Cause = "TargetNotWatchedYet"
-	// TargetHasNoNodes means that the target cluster has no control plane nodes.
+	// TargetHasNoNodes means that the target cluster answers, but lists no control plane Nodes.
 	TargetHasNoNodes Cause = "TargetHasNoNodes"
-	// KubeletSilent means that the member's kubelet has stopped renewing its Lease.
+	// KubeletSilent means that the member's kubelet has stopped renewing its Lease, so the status of its Node and pods may
+	// be out of date.
 	KubeletSilent Cause = "KubeletSilent"
-	// EtcdOperatorSilent means that OpenShift's etcd operator has stopped renewing its Lease.
+	// EtcdOperatorSilent means that OpenShift's etcd operator has stopped renewing its Lease, so its report on etcd may be
+	// out of date.
 	EtcdOperatorSilent Cause = "EtcdOperatorSilent"
 	// EtcdOperatorDegraded means that OpenShift's etcd operator cannot check the members.
 	EtcdOperatorDegraded Cause = "EtcdOperatorDegraded"
-	// EtcdDegraded means that OpenShift's etcd operator reports a failure that belongs to no Node.
+	// EtcdDegraded means that OpenShift's etcd operator reports a failure, but the controller cannot tell which Node it
+	// concerns.
 	EtcdDegraded Cause = "EtcdDegraded"
 )
 
 // The target cluster finds a problem.
 const (
-	// TargetNodeMissing means that the member has no control plane Node.
+	// TargetNodeMissing means that none of the target cluster's control plane Nodes belongs to the member.
 	TargetNodeMissing Cause = "TargetNodeMissing"
-	// TargetNodeNotReady means that the member's Node is not ready.
+	// TargetNodeNotReady means that the member's Node in the target cluster is not ready.
 	TargetNodeNotReady Cause = "TargetNodeNotReady"
-	// TargetNodeOldBoot means that the member's Node has not reported since the VM restarted.
+	// TargetNodeOldBoot means that the member's Node has not reported since the VM restarted, so its status is that of the
+	// previous boot.
 	TargetNodeOldBoot Cause = "TargetNodeOldBoot"
-	// APIServerSilent means that the member's API server has stopped renewing its Lease.
+	// APIServerSilent means that the member's API server has stopped renewing its Lease. It writes that Lease to etcd, so
+	// either of the two may have failed.
 	APIServerSilent Cause = "APIServerSilent"
 	// EtcdPodNotReady means that the member's etcd pod is not ready.
 	EtcdPodNotReady Cause = "EtcdPodNotReady"
-	// EtcdGuardNotReady means that the member's etcd guard pod on OpenShift is not ready.
+	// EtcdGuardNotReady means that the guard pod with which OpenShift watches the member's etcd is not ready.
 	EtcdGuardNotReady Cause = "EtcdGuardNotReady"
 	// EtcdVoterConditionFalse means that the member's etcd is unhealthy or does not vote, according to k3s or RKE2.
 	EtcdVoterConditionFalse Cause = "EtcdVoterConditionFalse"
@@ -130,84 +147,108 @@ const (
 	EtcdMemberUnavailable Cause = "EtcdMemberUnavailable"
 	// EtcdMemberNotListed means that OpenShift does not list the member among etcd's voters.
 	EtcdMemberNotListed Cause = "EtcdMemberNotListed"
-	// TargetUpdating means that the target cluster may be about to take the member down itself.
+	// TargetUpdating means that the target cluster may be about to take the member down itself, for example because it is
+	// updating the member or has cordoned its Node.
 	TargetUpdating Cause = "TargetUpdating"
-	// OtherVoterFailing means that a control plane Node that is not a member fails a check.
+	// OtherVoterFailing means that a control plane Node that is not a member fails a check. It may still vote in etcd, so
+	// etcd may have no other voter to spare.
 	OtherVoterFailing Cause = "OtherVoterFailing"
-	// OtherVoterUnknown means that the checks of such a Node are inconclusive.
+	// OtherVoterUnknown means that the checks of a control plane Node that is not a member give no conclusive answer.
 	OtherVoterUnknown Cause = "OtherVoterUnknown"
-	// OtherVoterUpdating means that the target cluster may be about to take such a Node down.
+	// OtherVoterUpdating means that the target cluster may be about to take down a control plane Node that is not a
+	// member.
 	OtherVoterUpdating Cause = "OtherVoterUpdating"
-	// OtherVotersNotChecked means that a member has left since the last check, and its Node may still vote.
+	// OtherVotersNotChecked means that a member has left the control plane since the last check, and its Node may still
+	// vote in etcd.
 	OtherVotersNotChecked Cause = "OtherVotersNotChecked"
-	// NonVoter means that such a Node is shown not to vote, which is only a warning.
+	// NonVoter means that a control plane Node that is not a member is known not to vote in etcd. This is only a warning,
+	// and blocks nothing.
 	NonVoter Cause = "NonVoter"
 )
 
 // The member might not come back from a restart.
 const (
-	// NoVM means that no VM would start it again.
+	// NoVM means that the member runs as a VMI, but there is no VM with the control plane's label that would start it
+	// again.
 	NoVM Cause = "NoVM"
-	// DisksUnreadable means that the permission to read its PVCs is missing.
+	// DisksUnreadable means that the member's disks cannot be checked, because the permission to get and list PVCs is
+	// missing.
 	DisksUnreadable Cause = "DisksUnreadable"
-	// DiskCopying means that a storage migration has yet to copy one of its disks.
+	// DiskCopying means that one of the member's disks is being moved to other storage, and has not been copied yet.
 	DiskCopying Cause = "DiskCopying"
-	// NextDiskMissing means that its VM refers to a PVC that is missing or being deleted.
+	// NextDiskMissing means that the member's VM names a PVC that is missing or being deleted, so its next start would
+	// fail.
 	NextDiskMissing Cause = "NextDiskMissing"
-	// DiskRemoved means that its VM no longer has a PVC that it runs on.
+	// DiskRemoved means that the member runs on a PVC that has since been removed from its VM, so it would restart without
+	// that disk.
 	DiskRemoved Cause = "DiskRemoved"
-	// InstallationUnrecorded means that it is stalled outside the controller's namespaces, so it may be installed.
+	// InstallationUnrecorded means that the member looks stalled but may be installed, because the controller cannot
+	// record an installation in a namespace that it does not manage. Add the namespace to the chart value
+	// `managedNamespaces`.
 	InstallationUnrecorded Cause = "InstallationUnrecorded"
-	// RunStrategy means that its run strategy would leave it off.
+	// RunStrategy means that the member would stay off after an eviction, because its run strategy is not `Always`.
 	RunStrategy Cause = "RunStrategy"
-	// BootsInstaller means that its next start would boot from CD or network.
+	// BootsInstaller means that the member's next start would boot from a CD or the network, and could install it again.
 	BootsInstaller Cause = "BootsInstaller"
-	// UserDataUnusable means that its user data Secret is missing or empty.
+	// UserDataUnusable means that the Secret with the member's user data is missing or empty, and KubeVirt needs it for
+	// every start.
 	UserDataUnusable Cause = "UserDataUnusable"
-	// ToleratesCordon means that it would return to the cordoned node.
+	// ToleratesCordon means that the member tolerates a cordon, so it would return to the node that is being drained.
 	ToleratesCordon Cause = "ToleratesCordon"
 )
 
 // Something else blocks an eviction or a drain.
 const (
-	// NoMemberToSpare means that the control plane has fewer than three members.
+	// NoMemberToSpare means that the control plane has fewer than three members, so it loses its quorum without any one of
+	// them.
 	NoMemberToSpare Cause = "NoMemberToSpare"
-	// PDBUnsatisfiable means that a PodDisruptionBudget can never be met.
+	// PDBUnsatisfiable means that a PodDisruptionBudget of the members would allow no eviction even if all of them were
+	// ready. For VMs, it needs a `minAvailable` that is an integer and leaves one member to spare.
 	PDBUnsatisfiable Cause = "PDBUnsatisfiable"
-	// SeveralPDBs means that more than one PodDisruptionBudget selects the members.
+	// SeveralPDBs means that more than one PodDisruptionBudget selects the members, and Kubernetes evicts no such pod.
+	// Keep only one.
 	SeveralPDBs Cause = "SeveralPDBs"
-	// AwaitingTurn means that another member on the cordoned node is blocked, so its drain could not finish.
+	// AwaitingTurn means that another member on the same cordoned node cannot be evicted. The drain could not finish
+	// anyway, so this member keeps running.
 	AwaitingTurn Cause = "AwaitingTurn"
-	// StartedDuringDrain means that another member has started on the node during its drain, and must leave first.
+	// StartedDuringDrain means that another member has started on the node during its drain. The controller evicts that
+	// one first.
 	StartedDuringDrain Cause = "StartedDuringDrain"
-	// GuardFailed means that the eviction guard could not read the members or record its decision.
+	// GuardFailed means that the eviction guard could not read the members or record its decision, so it refuses. The
+	// controller's log has the error.
 	GuardFailed Cause = "GuardFailed"
 	// NodeNotFound means that the node to drain does not exist.
 	NodeNotFound Cause = "NodeNotFound"
-	// NodeNotReady means that the node to drain is not ready.
+	// NodeNotReady means that the node to drain is not ready, so its pods cannot terminate.
 	NodeNotReady Cause = "NodeNotReady"
-	// NodeBusy means that another operator is working on the node.
+	// NodeBusy means that other software is working on the node, such as OpenShift's machine-config operator.
 	NodeBusy Cause = "NodeBusy"
-	// SeveralNodes means that the nodes to drain together have more than one member of a control plane.
+	// SeveralNodes means that the nodes that you want to drain together have more than one member of the same control
+	// plane. Drain them one at a time.
 	SeveralNodes Cause = "SeveralNodes"
-	// SharedNodeUnprotected means that nothing makes two members on the node take turns.
+	// SharedNodeUnprotected means that two members of a control plane are on the node, and nothing would keep a drain from
+	// evicting both at once.
 	SharedNodeUnprotected Cause = "SharedNodeUnprotected"
-	// ShutdownOutOfScope means that a maintenance would have to shut the member down outside the controller's namespaces.
+	// ShutdownOutOfScope means that a HostMaintenance would have to shut the member down, but the controller does not
+	// manage its namespace. Power the member off yourself.
 	ShutdownOutOfScope Cause = "ShutdownOutOfScope"
-	// DryRunDenied means that the API server has denied a dry-run eviction.
+	// DryRunDenied means that the API server has denied a dry run of the member's eviction, for example because of another
+	// webhook.
 	DryRunDenied Cause = "DryRunDenied"
 )
 
 // A rollout waits.
 const (
-	// OwnNodeCordoned means that the member's node is cordoned.
+	// OwnNodeCordoned means that the member's node is cordoned. The rollout leaves the restart to the drain of that node.
 	OwnNodeCordoned Cause = "OwnNodeCordoned"
-	// PeerNodeCordoned means that another member's node is cordoned.
+	// PeerNodeCordoned means that another member's node is cordoned. The rollout lets that maintenance finish first.
 	PeerNodeCordoned Cause = "PeerNodeCordoned"
-	// PodNotFound means that the member's launcher pod was not found.
+	// PodNotFound means that the member's launcher pod was not found, so there is nothing to evict.
 	PodNotFound Cause = "PodNotFound"
-	// SpecUserDataUnusable means that the user data Secret in the spec is missing, empty or unreadable.
+	// SpecUserDataUnusable means that the user data Secret that the spec names is missing, empty or unreadable, so the
+	// member could not start with it.
 	SpecUserDataUnusable Cause = "SpecUserDataUnusable"
-	// CanaryNotHealthy means that a member that already has the new template is not healthy.
+	// CanaryNotHealthy means that a member that already has the new template is not healthy. The change may be at fault,
+	// so no other member gets it.
 	CanaryNotHealthy Cause = "CanaryNotHealthy"
 )

@@ -2,9 +2,6 @@ package docs
 
 import (
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"io/fs"
 	"path"
 	"strings"
@@ -16,21 +13,11 @@ import (
 const causesFile = "internal/problem/cause.go"
 
 func TestCauseReferenceIsCurrent(t *testing.T) {
-	file, err := parser.ParseFile(token.NewFileSet(), "", readFile(t, causesFile), parser.ParseComments)
-	require.NoError(t, err)
 	var out strings.Builder
-	for _, declaration := range file.Decls {
-		group := declaration.(*ast.GenDecl)
-		if !group.Lparen.IsValid() {
-			continue
-		}
-		fmt.Fprintf(&out, "\n## %s\n\n| Cause | Meaning |\n| --- | --- |\n", strings.TrimSuffix(group.Doc.Text(), ".\n"))
-		for _, spec := range group.Specs {
-			cause := spec.(*ast.ValueSpec)
-			name := cause.Names[0].Name
-			meaning, found := strings.CutPrefix(strings.TrimSpace(cause.Doc.Text()), name+" means that ")
-			require.True(t, found, "the comment of %s", name)
-			fmt.Fprintf(&out, "| `%s` | %s |\n", name, tableCell(strings.ToUpper(meaning[:1])+meaning[1:]))
+	for _, group := range readConstants(t, causesFile) {
+		fmt.Fprintf(&out, "\n## %s\n\n| Cause | Meaning |\n| --- | --- |\n", strings.TrimSuffix(group.comment, "."))
+		for _, cause := range group.constants {
+			fmt.Fprintf(&out, "| `%s` | %s |\n", cause.value, cause.meaning(t))
 		}
 	}
 	requireGenerated(t, "docs/reference/causes.md", out.String()+"\n")
