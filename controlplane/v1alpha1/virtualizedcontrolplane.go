@@ -50,7 +50,7 @@ type VirtualizedControlPlaneList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.userData) || size(self.userData.secretNames) == 1 || size(self.userData.secretNames) >= self.replicas",message="userData.secretNames needs one Secret for all members, or one for each"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 'arm64' || self.firmware == 'UEFI'",message="arm64 requires firmware UEFI"
 // +kubebuilder:validation:XValidation:rule="self.architecture != 's390x' || self.firmware == 'BIOS'",message="s390x requires firmware BIOS"
-// +kubebuilder:validation:XValidation:rule="has(self.members) == has(oldSelf.members)",message="members cannot be changed"
+// +kubebuilder:validation:XValidation:rule="has(self.members) == has(oldSelf.members)",message="the field members cannot be added or removed after creation, because the names of the VMs cannot be changed"
 type VirtualizedControlPlaneSpec struct {
 	// Replicas is the number of members. On scale-down a VM is deleted only after it has left etcd, as detected by
 	// health.target or confirmed by the VM annotation kubevirt-redfish.io/left-etcd=true.
@@ -58,8 +58,9 @@ type VirtualizedControlPlaneSpec struct {
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:XValidation:rule="self <= 1000000",message="is too large"
 	Replicas int32 `json:"replicas,omitempty"`
-	// Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-	// how to recreate an adopted VM. The names of the members and of their claims are immutable.
+	// Members gives the first VMs names of your own, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also
+	// records here how to recreate an adopted VM. The names of the VMs and of their PVCs are fixed once the control plane
+	// exists. You can still resize the VMs, change their templates and scale.
 	// +listType=atomic
 	// +kubebuilder:validation:XValidation:rule="self.all(m, self.exists_one(other, other.name == m.name))",message="names must be unique"
 	// +kubebuilder:validation:XValidation:rule="self.map(m, m.name) == oldSelf.map(m, m.name)",message="names cannot be changed"
@@ -252,7 +253,7 @@ type Placement struct {
 	// limit. A toleration of one of these taints replaces its default.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
-	// +kubebuilder:validation:XValidation:rule="self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds >= 0 && t.tolerationSeconds <= 1000000000)",message="tolerationSeconds is out of range"
+	// +kubebuilder:validation:XValidation:rule="self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds >= 0 && t.tolerationSeconds <= 1000000000)",message="tolerationSeconds must be between 0 and 1000000000"
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
 	// AntiAffinity Required never puts two members in one topology domain, so without a spare domain an evicted member
 	// waits for its node. Preferred lets it share a node, whose failure then takes down both.

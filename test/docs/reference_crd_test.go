@@ -87,7 +87,7 @@ func (f crdField) writeRows(t *testing.T, out *strings.Builder, prefix string) {
 		if !isForeign {
 			typeName = field.typeName()
 		}
-		fmt.Fprintf(out, "| `%s%s` | %s | %s | %s |\n", prefix, key, typeName, f.defaultOf(key), field.describe())
+		fmt.Fprintf(out, "| `%s%s` | %s | %s | %s |\n", prefix, key, typeName, f.defaultOf(key), field.describeInCell())
 		if isForeign {
 			continue
 		}
@@ -130,20 +130,38 @@ func (f crdField) defaultOf(key string) string {
 	return ""
 }
 
-// describe adds the messages of the validation rules, except for the one that only keeps an integer from overflowing.
-func (f crdField) describe() string {
-	var rules []string
+// rules returns the messages of the validation rules, except for the one that only keeps an integer from overflowing.
+func (f crdField) rules() (rules []string) {
 	validations := f.Validations
 	if f.Items != nil {
 		validations = slices.Concat(validations, f.Items.Validations)
 	}
 	for _, validation := range validations {
 		if validation.Message != "is too large" {
-			rules = append(rules, validation.Message)
+			rules = append(rules, tableCell(validation.Message))
 		}
 	}
+	return rules
+}
+
+// describe returns the description and the rules as paragraphs.
+func (f crdField) describe() string {
+	description, rules := tableCell(f.Description), f.rules()
 	if len(rules) == 0 {
-		return tableCell(f.Description)
+		return description
 	}
-	return tableCell(f.Description + " Rules: " + strings.Join(rules, "; ") + ".")
+	return description + "\n\nValidation rules:\n\n- " + strings.Join(rules, "\n- ")
+}
+
+// describeInCell returns the same for a table, where only HTML can make a list.
+func (f crdField) describeInCell() string {
+	description, rules := tableCell(f.Description), f.rules()
+	switch len(rules) {
+	case 0:
+		return description
+	case 1:
+		return description + " Validation rule: " + rules[0] + "."
+	default:
+		return description + " Validation rules:<ul><li>" + strings.Join(rules, "</li><li>") + "</li></ul>"
+	}
 }

@@ -635,8 +635,9 @@ spec:
                 type: string
               members:
                 description: |-
-                  Members names the first members, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also records here
-                  how to recreate an adopted VM. The names of the members and of their claims are immutable.
+                  Members gives the first VMs names of your own, instead of NAME-0, NAME-1 and so on. `kubevirt-redfish adopt` also
+                  records here how to recreate an adopted VM. The names of the VMs and of their PVCs are fixed once the control plane
+                  exists. You can still resize the VMs, change their templates and scale.
                 items:
                   description: Member is one VM.
                   properties:
@@ -1032,7 +1033,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                     x-kubernetes-validations:
-                    - message: tolerationSeconds is out of range
+                    - message: tolerationSeconds must be between 0 and 1000000000
                       rule: self.all(t, !has(t.tolerationSeconds) || t.tolerationSeconds
                         >= 0 && t.tolerationSeconds <= 1000000000)
                   topologyKey:
@@ -1578,7 +1579,8 @@ spec:
               rule: self.architecture != 'arm64' || self.firmware == 'UEFI'
             - message: s390x requires firmware BIOS
               rule: self.architecture != 's390x' || self.firmware == 'BIOS'
-            - message: members cannot be changed
+            - message: the field members cannot be added or removed after creation,
+                because the names of the VMs cannot be changed
               rule: has(self.members) == has(oldSelf.members)
           status:
             description: VirtualizedControlPlaneStatus is the last observed state.
