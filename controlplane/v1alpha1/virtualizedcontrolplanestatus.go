@@ -41,7 +41,7 @@ const (
 	Installing = "Installing"
 	// Available means that a quorum of members is known to work. The status is unknown if there is no evidence either way.
 	Available = "Available"
-	// Degraded means that a member that should be healthy is not, or that an etcd voter which is not a member fails.
+	// Degraded means that a member that should be healthy is not, or an etcd voter that is not a member fails.
 	Degraded = "Degraded"
 	// Drainable means that no member would make a drain of its node wait.
 	Drainable = "Drainable"
