@@ -47,12 +47,28 @@ type Logging struct {
 	Off bool
 }
 
+// LogLevelVariable sets the log level.
+const LogLevelVariable = "LOG_LEVEL"
+
+// logLevelVariables is in the order of precedence.
+var logLevelVariables = []string{"REDFISH_LOG_LEVEL", LogLevelVariable}
+
+// HasLogLevel reports whether the environment chooses a log level.
+func HasLogLevel(lookup LookupEnv) bool {
+	for _, name := range logLevelVariables {
+		if text, _ := lookup(name); text != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // LoggingFrom reads REDFISH_LOG_LEVEL, else LOG_LEVEL (debug, info, warn, error; default info), and
 // REDFISH_LOGGING_ENABLED (default true). Invalid values are only warnings, so that the server still starts.
 func LoggingFrom(lookup LookupEnv) (Logging, Problems) {
 	var logging Logging
 	var warnings Problems
-	for _, name := range []string{"REDFISH_LOG_LEVEL", "LOG_LEVEL"} {
+	for _, name := range logLevelVariables {
 		text, _ := lookup(name)
 		if text == "" {
 			continue

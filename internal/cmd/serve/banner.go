@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
@@ -41,7 +42,26 @@ func (s *server) printBanner(ctx context.Context, e *endpoint, h *hostingCluster
 	if s.options.KubeconfigOut != "" {
 		fmt.Fprintf(&b, "\nThe simulated cluster:\n\n  kubectl --kubeconfig %s get vm,vmi -A\n", text.ShellWord(s.options.KubeconfigOut))
 	}
+	if s.isQuiet {
+		b.WriteString("\nCtrl-C stops the simulator. It logs only warnings and errors; to see each request, start it with " + config.LogLevelVariable + "=info.\n")
+	}
 	_, _ = fmt.Fprintln(s.Out, b.String())
+}
+
+// logsToTerminalByDefault reports whether the log would scroll the banner away, although the user has not asked for it.
+func (p process) logsToTerminalByDefault() bool {
+	_, isTerminal := cmdutil.TerminalOf(p.Err)
+	return isTerminal && !config.HasLogLevel(p.Env)
+}
+
+// onlyWarnings returns env with the log level warn.
+func onlyWarnings(env config.LookupEnv) config.LookupEnv {
+	return func(name string) (string, bool) {
+		if name == config.LogLevelVariable {
+			return "warn", true
+		}
+		return env(name)
+	}
 }
 
 // program returns the name by which the user has started this process.

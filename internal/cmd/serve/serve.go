@@ -55,6 +55,7 @@ type server struct {
 	password       secretFile    // the simulation's admin password, for the banner
 	storedPassword func() []byte // the admin's; nil without --admin-password-secret
 	bannerPrinted  bool
+	isQuiet        bool                 // the log has only warnings and errors, so that the banner stays on the screen
 	restart        chan struct{}        // signaled by Manager.Reset
 	sessions       *auth.MemorySessions // used without a namespace
 }
@@ -65,10 +66,16 @@ func (p process) newServer(logger *slog.Logger) *server {
 
 // serve runs the Redfish service until ctx is done.
 func (p process) serve(ctx context.Context, o serveOptions) error {
-	logger, flush := logging.New(p.Err, p.Env)
+	isQuiet := o.Simulate && p.logsToTerminalByDefault()
+	logEnv := p.Env
+	if isQuiet {
+		logEnv = onlyWarnings(p.Env)
+	}
+	logger, flush := logging.New(p.Err, logEnv)
 	defer flush()
 	s := p.newServer(logger)
 	s.options = o
+	s.isQuiet = isQuiet
 	klog.SetSlogLogger(slog.New(logging.DebugHandler(s.logger.Handler())))
 	background, stop := context.WithCancel(context.WithoutCancel(ctx))
 	defer stop()
