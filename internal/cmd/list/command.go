@@ -69,7 +69,13 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 	if len(r.VMs) == 0 && failure != nil {
 		return failure
 	}
-	if note := describeOmitted(queries, r, namespace); note != "" {
+	note := describeOmitted(queries, r, namespace)
+	if len(queries) == 0 { // without a VM, nothing has looked for the server
+		if err := finder.CheckInstalled(ctx); err != nil {
+			note = err.Error()
+		}
+	}
+	if note != "" {
 		f.bmc.WarnOfOtherCluster(cmd, c)
 		cmd.PrintErrf("%s: %s\n", cmdutil.Program, text.Printable(note))
 	}

@@ -81,7 +81,7 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 	return &DrainCheck{
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(problem.Messages(blockers)), blockers: blockers,
 		ControlPlanes: c.describePlanes(affected, guardReachable),
-		Warnings:      known(slices.Concat(cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
+		Warnings:      known(slices.Concat(c.describeMissingInstallation(ctx), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
 	}, nil
 }
 

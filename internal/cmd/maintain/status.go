@@ -19,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -92,8 +93,20 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 		}
 		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
 	}
-	r.Warnings = append(selected.Warnings(nodes), describeLimitedConnections(selected.Groups)...)
+	r.Warnings = slices.Concat(c.describeMissingInstallation(ctx), selected.Warnings(nodes), describeLimitedConnections(selected.Groups))
 	return r, nil
+}
+
+// describeMissingInstallation keeps the report on a wrong cluster from looking like good news. It asks for the leader first,
+// because a controller can also run outside the cluster.
+func (c runner) describeMissingInstallation(ctx context.Context) (warnings []string) {
+	if !maintenance.Leaderless(ctx, c.Client, c.Now()) {
+		return nil
+	}
+	if location, err := install.Locate(ctx, c.Client); err == nil && location.IsAbsent {
+		return []string{install.ErrNotInstalled.Error()}
+	}
+	return nil
 }
 
 const namespaceOnlyWarning = "without cluster-wide permissions, nodes, maintenance, the eviction guard and whether the controller runs are unknown; " +

@@ -20,6 +20,17 @@ func (f *Finder) FindServer(ctx context.Context) error {
 	return nil
 }
 
+// CheckInstalled fails only if the user has named no server, and the cluster is known to have none.
+func (f *Finder) CheckInstalled(ctx context.Context) error {
+	if f.Service != "" { // there may be no kubeconfig
+		return nil
+	}
+	if _, err := f.findServer(ctx); f.hasNoServer(err) {
+		return err
+	}
+	return nil
+}
+
 // Certificate returns the one that the installation serves.
 func (f *Finder) Certificate(ctx context.Context) (*x509.Certificate, error) {
 	if err := f.FindServer(ctx); err != nil {

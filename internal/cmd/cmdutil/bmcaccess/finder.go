@@ -95,7 +95,11 @@ func (f *Finder) HasMatch() bool { return f != nil && f.matched.Load() }
 func (f *Finder) Connect(ctx context.Context) (_ *bmc.Client, err error) {
 	login := &f.Login
 	if login.Authorization == "" {
-		if login, err = f.sharedLogin(ctx); err != nil {
+		login, err = f.sharedLogin(ctx)
+		if f.hasNoServer(err) {
+			return nil, fmt.Errorf("%w, because %w", ErrNoLogin, err)
+		}
+		if err != nil {
 			return nil, fmt.Errorf("%w: %w; use --username, or name a VM that has its own Secret", ErrNoLogin, err)
 		}
 	}

@@ -68,11 +68,19 @@ func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
 		return login, nil
 	}
 	shared, err := f.sharedLogin(ctx)
+	if f.hasNoServer(err) {
+		return Login{}, fmt.Errorf("%w, because %w", ErrNoLogin, err)
+	}
 	if err != nil {
 		return Login{}, fmt.Errorf("%w: %w, and %w; use --username or --token-file, or name a BMC Secret in the VM's annotation %s",
 			ErrNoLogin, ownErr, err, markers.Credentials)
 	}
 	return *shared, nil
+}
+
+// hasNoServer reports whether a login from the user would not help either, because there is nothing to send it to.
+func (f *Finder) hasNoServer(err error) bool {
+	return errors.Is(err, install.ErrNotInstalled) && f.Service == ""
 }
 
 func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {

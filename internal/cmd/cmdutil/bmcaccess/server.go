@@ -71,6 +71,9 @@ func (f *Finder) findNamespace(ctx context.Context) (string, error) {
 		return "", errors.New("the simulator has no installation to find " +
 			"(paste its export lines and leave out --kubeconfig, or add --bmc-url, --username and --insecure)")
 	}
+	if location.IsAbsent {
+		return "", fmt.Errorf("%w (install it, or choose another cluster with --context)", install.ErrNotInstalled)
+	}
 	if !location.Trusted {
 		return "", fmt.Errorf("no ClusterRoleBinding %s that you may read says where the server is (see --server-namespace)", install.IdentityBinding)
 	}

@@ -2,6 +2,7 @@ package install
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,7 +36,12 @@ type Location struct {
 	// Trusted is true if the server's ClusterRoleBinding names the namespace. Only a cluster administrator can write that,
 	// whereas any tenant can create a Deployment with the server's name.
 	Trusted bool
+	// IsAbsent is true if the caller may list Deployments in all namespaces, and has found no sign of a server.
+	IsAbsent bool
 }
+
+// ErrNotInstalled describes a [Location] that is absent.
+var ErrNotInstalled = errors.New(markers.Product + " is not installed in this cluster")
 
 // AmbiguousError lists the namespaces that have a server, none of which is trusted.
 type AmbiguousError []string
@@ -47,9 +53,11 @@ func (e AmbiguousError) Error() string {
 // Locate makes up to three requests, and takes what it may not read for absent.
 func Locate(ctx context.Context, c client.Reader) (Location, error) {
 	var servers appsv1.DeploymentList
-	if err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": ServerName}); isFailure(err) {
+	err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": ServerName})
+	if isFailure(err) {
 		return Location{}, fmt.Errorf("failed to find the installation: %w", err)
 	}
+	seesAllServers := err == nil
 	var namespaces []string
 	for i := range servers.Items {
 		namespaces = append(namespaces, servers.Items[i].Namespace)
@@ -59,7 +67,7 @@ func Locate(ctx context.Context, c client.Reader) (Location, error) {
 	case err != nil:
 		return Location{}, fmt.Errorf("failed to find the installation: %w", err)
 	case len(namespaces) == 0, slices.Contains(namespaces, bound):
-		return Location{Namespace: bound, Trusted: bound != ""}, nil
+		return Location{Namespace: bound, Trusted: bound != "", IsAbsent: seesAllServers && bound == ""}, nil
 	case len(namespaces) > 1:
 		return Location{}, AmbiguousError(namespaces)
 	default:
