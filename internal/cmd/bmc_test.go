@@ -31,7 +31,7 @@ import (
 // bmcCommands are those that send Redfish requests to members. The mock answers each with success or a final state.
 var bmcCommands = map[string]string{
 	"power status prod": "prod-0   Off",
-	"eject prod":        "prod-0: no image is inserted",
+	"eject prod":        "prod-0: no ISO is inserted",
 	"boot prod --iso http://images.example.test/a.iso": "prod-0: failed: the server lacks the action KubeVirt.BootImage; upgrade it",
 	"list":                   "prod-0   Off",
 	"console vm/prod-0":      "offers no serial console",

@@ -146,7 +146,7 @@ func TestConsoleRestoresTheTerminal(t *testing.T) {
 			require.NoError(t, err)
 			r := startConsole(t, terminal, "", asAdmin(p, "cp1.node-0")...)
 			go func() { _, _ = io.Copy(&r.err, keyboard) }()
-			r.err.waitFor(t, "Password: ")
+			r.err.waitFor(t, "BMC password of admin: ")
 			_, _ = io.WriteString(keyboard, e2e.Password+"\n")
 			r.out.waitFor(t, loginPrompt)
 			_, _ = io.WriteString(keyboard, "x\x03")

@@ -79,7 +79,7 @@ func TestRetainedDisksAreNotOverwritten(t *testing.T) {
 	require.Empty(t, e.vm("cp-0").UID)
 	p.confirmDisks("cp-2 gets a new VM")
 	waitStopped()
-	require.Contains(t, e.run(1, boot...), "use --reinstall")
+	require.Contains(t, e.run(1, boot...), "use --accept-risk DataOverwritten")
 	require.Contains(t, e.run(0, "snippets", "baremetalhost", "cp", "-n", e.namespace), "externallyProvisioned: true")
 	e.run(0, "power", "on", "cp", "-n", e.namespace, "--insecure")
 	p.waitHealthy()

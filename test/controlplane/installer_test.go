@@ -28,7 +28,7 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 
 	snippet := e.run(0, "snippets", "abi", "cp", "-n", e.namespace)
 	boot := []string{"boot", "cp", "-n", e.namespace, "--iso", e.iso()}
-	require.Contains(t, e.run(0, boot...), "cp-2: started with the image")
+	require.Contains(t, e.run(0, boot...), "cp-2: started from the ISO")
 	p.waitHealthy()
 	for _, m := range p.object().Status.Members {
 		password, _ := b.login(m.BMCSecretName).Password()
@@ -120,7 +120,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	for _, member := range []string{"cp-0", "cp-1"} {
 		waitBoot(member, "root")
 		b.waitSystem(member, `"MayHoldData":true`)
-		require.Contains(t, boot(1, member, e.iso(), "--restart"), "use --reinstall")
+		require.Contains(t, boot(1, member, e.iso(), "--restart"), "use --accept-risk DataOverwritten")
 	}
 
 	b.waitSystem("cp-2", `"State":"Started"`)
@@ -128,7 +128,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	for i := range 2 {
 		m := p.waitPhase(i, v1alpha1.MemberHealthy)
 		require.Equal(t, v1alpha1.DataUsed, m.Data)
-		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "use --reinstall")
+		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "use --accept-risk DataOverwritten")
 	}
 	stopped := p.waitPhase(2, v1alpha1.MemberInstalling)
 	require.Contains(t, stopped.Message, "booted from CD")

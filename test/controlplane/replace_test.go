@@ -46,7 +46,7 @@ func TestReplaceMovesAMemberWithLocalDisksOffADeadNode(t *testing.T) {
 	e.interruptAt("deleting the VM", replace...)
 	require.Contains(t, e.run(0, "status"), "member cp-0 is being replaced")
 	require.Contains(t, e.run(1, "replace", "cp-1", "-n", e.namespace, "--left-etcd", "--yes"), `member "cp-0" is being replaced`)
-	e.interruptAt("inserting the image", replace...)
+	e.interruptAt("inserting the ISO", replace...)
 	resumed := e.start(replace...)
 	resumed.Exit(t)
 	require.Regexp(t, "replaced and healthy|already replaced", resumed.Out.String()+resumed.Log.String(), "the controller may end it first")

@@ -50,7 +50,7 @@ func (f *LoginFlags) Complete(ctx context.Context, cmd *cobra.Command) (_ bmcacc
 	}
 	if f.mustPrompt() {
 		fd, _ := TerminalOf(cmd.InOrStdin()) // load has checked that it is one
-		if f.login.Password, err = PromptPassword(ctx, fd, cmd.ErrOrStderr(), "Password: "); err != nil {
+		if f.login.Password, err = PromptPassword(ctx, fd, cmd.ErrOrStderr(), "BMC password of "+f.login.Username+": "); err != nil {
 			return bmcaccess.Login{}, fmt.Errorf("failed to read password: %w", err)
 		}
 	}

@@ -3,6 +3,7 @@ package cmdutil
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,11 +25,17 @@ func DidYouMean(word string, candidates []string) string {
 	return ""
 }
 
+// consentWords are the flags with which other programs skip their questions.
+var consentWords = []string{"yes", "force"}
+
 // SuggestFlag adds the nearest flag to the error about an unknown one.
 func SuggestFlag(cmd *cobra.Command, err error) error {
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
 	if !ok || unknown.GetSpecifiedShortnames() != "" {
 		return err
+	}
+	if slices.Contains(consentWords, unknown.GetSpecifiedName()) && cmd.Flags().Lookup("accept-risk") != nil {
+		return fmt.Errorf("%w; to go ahead despite a risk, use --accept-risk with the ID that the refusal names", err)
 	}
 	var flags []string
 	cmd.Flags().VisitAll(func(flag *pflag.Flag) {

@@ -97,7 +97,7 @@ func ParseVMs(cmd *cobra.Command, args []string) (s VMArguments, err error) {
 	s.areBare = len(args) > 0 && !slices.ContainsFunc(args, VMType.IsTypeOf)
 	for _, arg := range args {
 		if !s.areBare && !VMType.IsTypeOf(arg) {
-			return s, errors.New("if one argument is vm/NAME, all must be; anything else, such as an image, needs its flag")
+			return s, errors.New("if one argument is vm/NAME, all must be; anything else, such as an ISO, needs its flag")
 		}
 		name, err := VMType.Name(arg)
 		if err != nil || name == "" {

@@ -64,7 +64,7 @@ func readPassword(cmd *cobra.Command) (_ string, err error) {
 		return inputfile.SecretLine(cmd.InOrStdin())
 	}
 	var typed [2]string
-	for i, question := range []string{"Password: ", "Again: "} {
+	for i, question := range []string{"Password to hash: ", "Repeat the password: "} {
 		if typed[i], err = cmdutil.PromptPassword(cmd.Context(), fd, cmd.ErrOrStderr(), question); err != nil {
 			return "", err
 		}

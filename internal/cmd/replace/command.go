@@ -86,7 +86,7 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 }
 
 func askForName(ctx context.Context, cmd *cobra.Command, name string) error {
-	answer, err := cmdutil.Ask(ctx, cmd, "Type "+name+" to continue: ")
+	answer, err := cmdutil.Ask(ctx, cmd, "To continue, type the member's name ("+name+"): ")
 	if err == nil && answer != name {
 		return errors.New("not confirmed; type the member's name, or use --yes")
 	}

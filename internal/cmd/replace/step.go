@@ -107,7 +107,7 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 		r.report("waiting for the boot that an earlier run has requested; to cancel it, power the VM off")
 		return nil
 	case wantsBoot && r.mayStop(s) && !isStopped(m):
-		r.report("stopping the new VM to boot it from the image")
+		r.report("stopping the new VM to boot it from the ISO")
 		return r.halt(ctx, m.VM)
 	case stage == member.StageDeleting:
 		r.report("has a new VM and " + describeNewDisks(s.Plane))
@@ -117,7 +117,7 @@ func (r *replacement) install(ctx context.Context, s *state) error {
 	case wantsBoot && isStopped(m):
 		return r.boot(ctx, isBooting(m.VM))
 	case wantsBoot:
-		r.report("is running, so the image will not be booted again")
+		r.report("is running, so the ISO will not be booted again")
 		return r.advance(ctx, s, member.StageBooted)
 	default:
 		r.reportWait(s)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"strings"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -66,7 +67,7 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 	preview.OverwriteData = preview.OverwriteData || b.before.needsConsent(risk.DataOverwritten)
 	unchecked, err := b.dryRunBoot(ctx, preview)
 	if errors.Is(err, errServerCannotSay) {
-		unchecked = "The server is too old to say whether it could check the image."
+		unchecked = "The server is too old to say whether it could check the ISO."
 	} else if err != nil {
 		return nil, err
 	}
@@ -79,9 +80,7 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 			return nil, err
 		}
 	}
-	if next := b.before.Oem.KubeVirt.BootsAfterImage; next != "" && !b.repeatsInstaller() {
-		b.tell("after this one boot, the VM boots from " + text.Printable(next))
-	}
+	b.outlook = b.describeReboot()
 	risks = withoutRisk(risks, risk.ShutdownSkipped)
 	for i := range risks {
 		if risks[i].ID == risk.GuestRunning { // the server does not know which restart a client will ask for
@@ -92,6 +91,18 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 		risks = withoutRisk(risks, risk.InstallerRepeats)
 	}
 	return risks, nil
+}
+
+// describeReboot returns "" if the server does not say what boots after the ISO, or if that is the ISO again.
+func (b *bootOperation) describeReboot() string {
+	device := text.Printable(b.before.Oem.KubeVirt.BootsAfterImage)
+	if device == "" || b.repeatsInstaller() {
+		return ""
+	}
+	if name, isDisk := strings.CutPrefix(device, "disk "); isDisk { // unquoted, a name such as root reads as part of the sentence
+		device = `its disk "` + name + `"`
+	}
+	return "after the installer reboots, the VM starts from " + device
 }
 
 func (b *bootOperation) repeatsInstaller() bool {
@@ -111,7 +122,7 @@ func (b *bootOperation) run(ctx context.Context) error {
 }
 
 func (b *bootOperation) bootImage(ctx context.Context) error {
-	b.report("inserting the image")
+	b.report("inserting the ISO")
 	monitor, err := b.startTask(ctx)
 	if err != nil {
 		return err
@@ -132,13 +143,13 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 
 // describeStart says that the image has started only if the firmware has shown that.
 func (b *bootOperation) describeStart(state risk.ImageBootState) string {
-	const unconfirmed = "started, but the boot of the image could not be confirmed; "
+	const unconfirmed = "started, but the boot from the ISO could not be confirmed; "
 	var line string
 	switch {
 	case state == risk.ImageStarted:
-		line = "started with the image"
+		line = "started from the ISO"
 	case b.diskFirst:
-		line = unconfirmed + "without rebootPolicy the disk comes first, and the image runs only if the disk does not boot"
+		line = unconfirmed + "without rebootPolicy the disk comes first, and the ISO runs only if the disk does not boot"
 	default:
 		line = unconfirmed + "check the VM's console"
 	}

@@ -39,10 +39,9 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	f.addTo(cmd, 30*time.Minute)
 	f.image.addTo(cmd)
-	flags := cmd.Flags()
-	flags.BoolVar(&f.restart, "restart", false, "cut the power of running VMs and restart them, all at once; a whole control plane then loses quorum")
-	flags.BoolVar(&f.reinstall, "reinstall", false, "also boot VMs whose disks may contain data; the image may overwrite them")
-	flags.BoolVar(&f.options.diskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
+	addOlderFlag(cmd, &f.restart, "restart", risk.GuestRunning)
+	addOlderFlag(cmd, &f.reinstall, "reinstall", risk.DataOverwritten)
+	cmd.Flags().BoolVar(&f.options.diskFirst, "disk-first", false, "without rebootPolicy, try the disk before the image; only for disks on which nothing boots")
 	cmdutil.AddDryRunFlag(cmd, &f.options.dryRun, "only run the checks, and print what is at risk")
 	return f.withTargets(cmd, func() bool { return !f.options.dryRun }, func(ctx context.Context, c *cmdutil.Connection, vms targets) error {
 		return f.boot(ctx, cmd, c, vms)
@@ -56,9 +55,6 @@ func (f *bootFlags) boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 	}
 	o.cluster = c.Client
 	p := permission{ask: f.ask}
-	if f.namesWholePlane() {
-		p.quorumFlag = "--restart"
-	}
 	restartsWholePlane := f.restart && f.namesWholePlane()
 	p.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)
 	if o.image, err = f.image.open(ctx, cmd, c); err != nil {

@@ -49,7 +49,7 @@ func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	s := secondAttempt(t, noLogs)
 	out := s.boot(t, "vm/prod-0 --restart --disk-first")
 	require.NotContains(t, out, loopWarning)
-	require.Contains(t, out, "the image runs only if the disk does not boot")
+	require.Contains(t, out, "the ISO runs only if the disk does not boot")
 	vm, vmi := s.firstMember(t)
 	require.NotContains(t, vm.Annotations, markers.BootDiskFirst)
 	require.Equal(t, new(uint(1)), vmi.Spec.Domain.Devices.Disks[0].BootOrder)

@@ -33,7 +33,7 @@ func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
 			require.NoError(t, s.cluster.Patch(t.Context(), vm, client.RawPatch(types.JSONPatchType, patch)))
 			s.runUntilSuccess(t, "power status vm/"+name)
 
-			before, after, _ := strings.Cut(s.boot(t, "vm/"+name), "inserting the image")
+			before, after, _ := strings.Cut(s.boot(t, "vm/"+name), "inserting the ISO")
 			require.Equal(t, tc.warns, strings.Contains(before, "efi.persistent"))
 			require.Contains(t, after, ": started")
 		})
@@ -43,11 +43,11 @@ func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
 func TestBootClaimsNothingThatTheLogHasNotShown(t *testing.T) {
 	firmwareTimeout = testwait.Timeout // so the test cannot be parallel
 	t.Cleanup(func() { firmwareTimeout = 0 })
-	const unconfirmed = "started, but the boot of the image could not be confirmed"
+	const unconfirmed = "started, but the boot from the ISO could not be confirmed"
 	require.Regexp(t, unconfirmed+".*\n$", newTestEnvOn(t, "", passThrough, noLogs).boot(t, "vm/prod-0"))
 
 	s := newTestEnvOn(t, "", passThrough)
-	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started with the image")
+	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started from the ISO")
 	s.isReleased.Store(true)
 	require.Contains(t, s.boot(t, "vm/prod-1"), unconfirmed)
 }

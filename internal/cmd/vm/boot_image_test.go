@@ -78,8 +78,8 @@ func TestBootFailsIfTheFirmwarePassesOverTheImageAndCanBeRepeated(t *testing.T) 
 			require.Contains(t, s.run(t, unbootable), failure, "while the VM is still on")
 			require.Contains(t, s.run(t, "eject vm/plain"), "plain: ejected\n")
 			require.Regexp(t, "plain: Off\n$", s.run(t, "power off vm/plain --force"))
-			require.Contains(t, s.boot(t, "vm/plain"), "plain: started with the image\n")
-			require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall --restart.")
+			require.Contains(t, s.boot(t, "vm/plain"), "plain: started from the ISO\n")
+			require.Contains(t, s.boot(t, "vm/plain"), "use --accept-risk DataOverwritten,GuestRunning.")
 		})
 	}
 }
@@ -120,10 +120,10 @@ func TestBootLogsInAtAnImageServerWithAnUnknownCertificate(t *testing.T) {
 func TestDryRunShowsTheRisksAndChangesNothing(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)
-	require.Contains(t, s.boot(t, "vm/prod-0 --dry-run"), "use --reinstall")
+	require.Contains(t, s.boot(t, "vm/prod-0 --dry-run"), "use --accept-risk DataOverwritten")
 	for _, source := range []string{s.iso, liveFile(t)} {
-		require.Equal(t, `prod-0: after this one boot, the VM boots from disk root
-prod-0: warning: The disks may contain data, which the image may overwrite: the controller has no record that they are unused.
+		require.Equal(t, `prod-0: warning: The disks may contain data, which the image may overwrite: the controller has no record that they are unused.
+prod-0: after the installer reboots, the VM starts from its disk "root"
 no check has failed; nothing was changed (dry run)
 `, s.run(t, "boot vm/prod-0 --reinstall --dry-run --iso "+source))
 	}

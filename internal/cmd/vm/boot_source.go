@@ -69,7 +69,7 @@ func (f *sourceFlags) complete(ctx context.Context, cmd *cobra.Command) (err err
 		return nil
 	}
 	fd, _ := cmdutil.TerminalOf(cmd.InOrStdin()) // load has checked that it is one
-	if f.Password, err = cmdutil.PromptPassword(ctx, fd, cmd.ErrOrStderr(), "Password at the image's server: "); err != nil {
+	if f.Password, err = cmdutil.PromptPassword(ctx, fd, cmd.ErrOrStderr(), "Password of "+f.UserName+" at the ISO's web server: "); err != nil {
 		return fmt.Errorf("failed to read password: %w", err)
 	}
 	return nil

@@ -109,7 +109,7 @@ func (b *bootOperation) checkRepeatable(ctx context.Context) error {
 	if b.uploads != nil && b.uploads.vms == 1 { // nothing can run before the file is sent
 		return nil
 	}
-	errUnsafe := errors.New("the request is not repeated, because the image could run twice")
+	errUnsafe := errors.New("the request is not repeated, because the ISO could boot twice")
 	if b.request.ResetType != redfish.ResetOn {
 		return errUnsafe
 	}
@@ -175,6 +175,6 @@ func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
 		return "it is too late to cancel the boot: " + err.Error()
 	default:
 		b.mayContinue = true
-		return "failed to cancel the boot, so the VM may still start with the image: " + err.Error()
+		return "failed to cancel the boot, so the VM may still start from the ISO: " + err.Error()
 	}
 }

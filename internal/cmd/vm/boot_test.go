@@ -23,7 +23,7 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
 	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-0, prod-1, prod-2: failed: The VM is not off, so booting an image restarts it. That cuts the power, without a shutdown. "+
-		"For a whole control plane, --restart also accepts the loss of quorum. To go ahead anyway, use --restart, or select others with --member.")
+		"To go ahead anyway, use --accept-risk GuestRunning, or select others with --member.")
 	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
 	require.Equal(t, writes, s.writes.Load())
 	s.iso = s.images + "/b.iso"
@@ -186,7 +186,7 @@ func TestALostResponseDoesNotRepeatAnInstallerThatHasPoweredOff(t *testing.T) {
 	poll.Until(t, func() bool { return !s.hasOverride(t, 0) }, testwait.Timeout, pollInterval)
 	require.NotContains(t, s.run(t, "power off vm/prod-0 --force"), "error")
 	close(lose)
-	require.Contains(t, <-out, "the image could run twice")
+	require.Contains(t, <-out, "the ISO could boot twice")
 	require.EqualValues(t, 1, boots.Load())
 }
 

@@ -95,6 +95,16 @@ func (t *tracker) tell(line string) {
 	}
 }
 
+// printOutlooks must follow all checks and questions, because a refused change has no outlook.
+func printOutlooks(trackers []*tracker, lines *log.Logger) {
+	for _, t := range trackers {
+		if t.outlook != "" {
+			t.tell(t.outlook)
+		}
+	}
+	printFindings(trackers, lines)
+}
+
 // printFindings prints those that are new.
 func printFindings(trackers []*tracker, lines *log.Logger) {
 	var findings text.Groups

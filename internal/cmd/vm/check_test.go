@@ -28,7 +28,7 @@ func TestOnATerminalOnlyYesAcceptsTheRisks(t *testing.T) {
 		questions := s.answerWith(func() string { return answer })
 		require.Contains(t, s.run(t, "power off --force prod-0 prod-1"), "error: nothing was changed")
 		require.Len(t, *questions, 1)
-		require.Regexp(t, `^prod-0, prod-1: The control plane has no quorum.*\nBreak quorum\? \[y/N\] $`, (*questions)[0])
+		require.Regexp(t, `^If you continue, you accept these risks:\n  prod-0, prod-1: The control plane has no quorum.*\nContinue\? \[y/N\] $`, (*questions)[0])
 	}
 	require.Zero(t, s.writes.Load())
 
@@ -50,8 +50,8 @@ func TestRiskThatArisesWhileTheUserThinksIsAskedAgain(t *testing.T) {
 	})
 	require.Contains(t, s.boot(t, "prod"), "nothing was changed")
 	require.Len(t, *questions, 2)
-	require.Regexp(t, "^prod-0: The disks may contain data", (*questions)[0])
-	require.Regexp(t, "^prod-1: The disks may contain data", (*questions)[1])
+	require.Regexp(t, ":\n  prod-0: The disks may contain data", (*questions)[0])
+	require.Regexp(t, ":\n  prod-1: The disks may contain data", (*questions)[1])
 	require.Zero(t, s.writes.Load())
 }
 
@@ -61,13 +61,21 @@ func TestAnswerReachesTheServerAsConsentToOverwrite(t *testing.T) {
 	s.answerWith(func() string { return "yes" })
 	out := s.boot(t, "prod-0")
 	require.Contains(t, out, "prod-0: started")
-	require.Equal(t, 1, strings.Count(out, "after this one boot"))
+	require.Equal(t, 1, strings.Count(out, "after the installer reboots"))
+}
+
+func TestRefusedBootPromisesNothing(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.markUsed(t, 0)
+	require.NotContains(t, s.boot(t, "prod"), "after the installer reboots", "not even for the members that have no risk")
+	s.answerWith(func() string { return "n" })
+	require.NotContains(t, s.boot(t, "prod"), "after the installer reboots")
 }
 
 func TestNobodyIsAskedInADryRunOrIfAnotherCheckFails(t *testing.T) {
 	s := newHealthyEnv(t, "Refuse")
 	questions := s.answerWith(func() string { return "y" })
-	require.Contains(t, s.boot(t, "prod-0 --dry-run"), "use --reinstall --restart")
+	require.Contains(t, s.boot(t, "prod-0 --dry-run"), "use --accept-risk DataOverwritten,GuestRunning")
 	require.Contains(t, s.boot(t, "prod"), "Reset protection")
 	s.iso = s.images + "/missing.iso"
 	require.Contains(t, s.boot(t, "prod-0"), "404")

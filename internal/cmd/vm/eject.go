@@ -15,7 +15,7 @@ import (
 // eject ejects the VMs' images, and clears a boot override for the CD or, with clearAny, for any target.
 func (vms targets) eject(ctx context.Context, out io.Writer, p permission, clearAny bool) error {
 	return vms.apply(ctx, out, change{
-		verb: "eject the image of", action: risk.Eject, permission: p,
+		verb: "eject the ISO of", action: risk.Eject, permission: p,
 		create: func(t *tracker) operation { return &ejectOperation{tracker: t, clearAny: clearAny} },
 	})
 }
@@ -53,7 +53,7 @@ func (e *ejectOperation) run(ctx context.Context) error {
 		return e.confirmCancellation(ctx)
 	}
 	if !e.inserted {
-		e.report("no image is inserted")
+		e.report("no ISO is inserted")
 	}
 	return nil
 }
@@ -71,11 +71,11 @@ func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 		return !system.Oem.KubeVirt.Has(risk.BootPending), nil
 	})
 	if err != nil {
-		return fmt.Errorf("the boot of an image is still pending, as with a server that is older than this command; cancel it in the web UI or with `power off`: %w", err)
+		return fmt.Errorf("the boot from an ISO is still pending, as with a server that is older than this command; cancel it in the web UI or with `power off`: %w", err)
 	}
 	hasNewGuest := after.Oem.KubeVirt.InstanceUID != "" && after.Oem.KubeVirt.InstanceUID != e.before.Oem.KubeVirt.InstanceUID
 	if hasNewGuest || after.Boot.isArmed() && after.Boot.targetsCD() {
-		return errors.New("the import has ended meanwhile, so the VM may have been started with the image; check `power status`")
+		return errors.New("the import has ended meanwhile, so the VM may have started from the ISO; check `power status`")
 	}
 	e.report("cancelled the pending boot")
 	return nil

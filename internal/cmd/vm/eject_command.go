@@ -23,7 +23,7 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 		Args:    f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
-	cmd.Flags().BoolVar(&force, "force", false, "also eject from running VMs that are not installed yet")
+	addOlderFlag(cmd, &force, "force", risk.InstallerNeedsImage)
 	cmd.Flags().BoolVar(&clearAny, "clear-override", false, "also clear a boot override for the network or a disk")
 	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
 		return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: f.accepted.with(risk.InstallerNeedsImage, force), ask: f.ask}, clearAny)

@@ -32,7 +32,7 @@ func (s *testEnv) armInstaller(t *testing.T, target string) {
 }
 
 func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {
-	const refusal = "prod-0: failed: The next start is set to boot from the virtual CD.*eject vm/prod-0 -n default --clear-override.*use --reinstall"
+	const refusal = "prod-0: failed: The next start is set to boot from the virtual CD.*eject vm/prod-0 -n default --clear-override.*use --accept-risk DataOverwritten"
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)
 	s.armInstaller(t, "Cd")
@@ -53,13 +53,13 @@ func TestEjectDisarmsAForgottenInstallerOfARunningGuest(t *testing.T) {
 		r.Unused = nil
 	})
 	s.armInstaller(t, "Cd")
-	require.Contains(t, s.run(t, "power restart vm/prod-0"), "use --reinstall")
+	require.Contains(t, s.run(t, "power restart vm/prod-0"), "use --accept-risk DataOverwritten")
 	require.Contains(t, s.run(t, "eject vm/prod-0"), "prod-0: cleared the boot override\nprod-0: ejected\n")
 	require.False(t, s.hasOverride(t, 0))
 
 	s.armInstaller(t, "Pxe")
 	require.NotContains(t, s.run(t, "eject vm/prod-0"), "cleared")
-	require.Regexp(t, "boot from interface .*use --reinstall", s.run(t, "power restart vm/prod-0"))
+	require.Regexp(t, "boot from interface .*use --accept-risk DataOverwritten", s.run(t, "power restart vm/prod-0"))
 	require.Contains(t, s.run(t, "eject vm/prod-0 --clear-override"), "cleared the boot override")
 	require.NotContains(t, s.run(t, "power restart vm/prod-0 --force"), "error")
 }
@@ -83,5 +83,5 @@ func TestEjectFailsIfTheServerKeepsAPendingBoot(t *testing.T) {
 	cancellationTimeout = 100 * time.Millisecond
 	s := newTestEnv(t, respondIf(http.StatusNoContent, func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, ".EjectMedia") }))
 	s.beginSlowBoot(t)
-	require.Contains(t, s.run(t, "eject vm/prod-0"), "failed: the boot of an image is still pending")
+	require.Contains(t, s.run(t, "eject vm/prod-0"), "failed: the boot from an ISO is still pending")
 }

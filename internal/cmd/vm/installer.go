@@ -65,7 +65,7 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	defer image.close()
 	unchecked, err = vms[0].checkSuccessor(ctx, image)
 	if unchecked != "" && !i.flags.accepted.covers(imageUnchecked) {
-		return "", fmt.Errorf("--iso: %s Correct the URL or give a local file; to go ahead anyway, use --accept-risk %s", unchecked, imageUnchecked)
+		return "", fmt.Errorf("--iso: %s Correct the URL or give a local file; to go ahead anyway, use %s", unchecked, acceptFlag(imageUnchecked))
 	}
 	return unchecked, err
 }

@@ -53,8 +53,6 @@ type permission struct {
 	accepted consent
 	// confirm, if set, takes the place of accepted.
 	confirm confirmation
-	// quorumFlag is the flag that is short for --accept-risk QuorumLoss with this selection, or "".
-	quorumFlag string
 	// ask is nil if nobody can answer a question.
 	ask cmdutil.Asker
 }
@@ -75,6 +73,7 @@ func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 	if err := checkAll(ctx, trackers, c, lines); err != nil {
 		return err
 	}
+	printOutlooks(trackers, lines)
 	if c.dryRun {
 		lines.Print(DryRunSummary(slices.ContainsFunc(trackers, func(t *tracker) bool { return t.isUnchecked })))
 		return nil
@@ -123,6 +122,8 @@ type tracker struct {
 	hasReleasedServer bool
 	// isUnchecked is true if a check could not be made.
 	isUnchecked bool
+	// outlook says what the VM will do after the change, or is "".
+	outlook string
 	// warnings have been printed.
 	warnings []string
 }

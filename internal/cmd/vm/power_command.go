@@ -54,7 +54,7 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
 	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of several VMs that match --selector, or of one whole control plane, which then loses quorum")
 	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
-	cmd.Flags().BoolVar(&f.reinstall, "reinstall", false, "start even if a boot override would run an installer on disks that may contain data")
+	addOlderFlag(cmd, &f.reinstall, "reinstall", risk.DataOverwritten)
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
 		if f.action == "status" {
@@ -85,7 +85,7 @@ func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (conse
 	if f.all || !needsAll {
 		return f.accepted.with(risk.QuorumLoss, f.all && isWhole).with(risk.DataOverwritten, f.reinstall), nil
 	}
-	remedy := "which also needs --accept-risk " + string(risk.QuorumLoss)
+	remedy := "which also needs " + acceptFlag(risk.QuorumLoss)
 	if isWhole {
 		remedy = "which --all accepts"
 	}

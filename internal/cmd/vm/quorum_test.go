@@ -69,9 +69,10 @@ func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
 	require.Equal(t, 3, strings.Count(out, ": Off\n"))
 }
 
-func TestRefusalOfBootSaysWhatRestartAccepts(t *testing.T) {
+func TestRefusalOfBootNamesAFlagThatAcceptsAllItsRisks(t *testing.T) {
 	s := newHealthyEnv(t, "Warn")
-	require.Regexp(t, "no quorum.*cuts the power.*--restart also accepts the loss of quorum.*use --restart, or", s.boot(t, "prod --reinstall"))
+	require.Regexp(t, "no quorum.*cuts the power.*use --accept-risk DataOverwritten,QuorumLoss,GuestRunning, or", s.boot(t, "prod"))
+	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten,QuorumLoss,GuestRunning --dry-run"), "no check has failed")
 	require.NotContains(t, s.boot(t, "prod --member prod-0 --reinstall"), "quorum")
 	require.Contains(t, s.boot(t, "prod --member prod-0,prod-1 --reinstall --restart"), "use --accept-risk QuorumLoss")
 	require.Contains(t, s.boot(t, "prod --reinstall --restart --dry-run"), "no check has failed")

@@ -5,11 +5,12 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 const firmwareField = "spec.template.spec.domain.firmware.bootloader"
 
-const restartRemedy = "To cut its power and restart it, use --restart, which for a whole control plane also accepts the loss of quorum."
+var restartRemedy = "To cut its power and restart it, use " + acceptFlag(risk.GuestRunning) + "."
 
 // remedies has each of the server's remedies in the terms of boot and replace.
 var remedies = map[remedy.ID]string{
@@ -17,11 +18,11 @@ var remedies = map[remedy.ID]string{
 	remedy.CorrectImageLogin: "Check --iso-username and its password.",
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
-	remedy.OverwriteData:     "To go ahead anyway, use --reinstall.",
+	remedy.OverwriteData:     "To go ahead anyway, use " + acceptFlag(risk.DataOverwritten) + ".",
 	remedy.Restart:           restartRemedy,
 	remedy.ForceRestart:      restartRemedy,
-	remedy.UseBIOS:           "Use an image for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
-	remedy.UseUEFI:           "Use an image for BIOS, or set " + firmwareField + " to {efi: {secureBoot: false}} in the VirtualMachine.",
+	remedy.UseBIOS:           "Use an ISO for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
+	remedy.UseUEFI:           "Use an ISO for BIOS, or set " + firmwareField + " to {efi: {secureBoot: false}} in the VirtualMachine.",
 }
 
 // withFlags makes a refusal of the server name flags instead of parameters. It returns err.

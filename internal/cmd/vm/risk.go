@@ -32,15 +32,15 @@ func (c consent) with(id risk.ID, flag bool) consent {
 
 func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
 
-// consentFlags holds the flags that are short for --accept-risk.
-var consentFlags = map[risk.ID]string{risk.DataOverwritten: "--reinstall", risk.GuestRunning: "--restart", risk.InstallerNeedsImage: "--force"}
+// acceptFlag returns the flag that accepts the risks, as the user would type it.
+func acceptFlag(ids ...risk.ID) string {
+	return "--accept-risk " + strings.Join(text.Strings(ids), ",")
+}
 
-// flagFor returns the flag that accepts the risk.
-func (c change) flagFor(id risk.ID) string {
-	if id == risk.QuorumLoss && c.quorumFlag != "" {
-		return c.quorumFlag
-	}
-	return cmp.Or(consentFlags[id], "--accept-risk "+string(id))
+// addOlderFlag adds a released flag that is short for --accept-risk. The help leaves it out, so that there is one way to learn.
+func addOlderFlag(cmd *cobra.Command, isSet *bool, name string, id risk.ID) {
+	cmd.Flags().BoolVar(isSet, name, false, "This is an older form of "+acceptFlag(id)+".")
+	cmd.Flags().Lookup(name).Hidden = true
 }
 
 // riskRemedies replaces the resolutions for which there is a flag.
@@ -87,22 +87,20 @@ func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 	if len(t.unaccepted) == 0 || canAsk {
 		return nil
 	}
-	return t.refuse(c)
+	return t.refuse()
 }
 
-// refuse names all risks that lack consent, and their flags, at once.
-func (t *tracker) refuse(c change) error {
-	var sentences, flags []string
+// refuse names all risks that lack consent, and the flag that accepts them, at once.
+func (t *tracker) refuse() error {
+	var sentences []string
+	var ids []risk.ID
 	for _, r := range t.unaccepted {
 		sentences = append(sentences, r.String())
-		if flag := c.flagFor(r.ID); !slices.Contains(flags, flag) {
-			flags = append(flags, flag)
+		if !slices.Contains(ids, r.ID) {
+			ids = append(ids, r.ID)
 		}
 	}
-	if slices.Contains(flags, c.quorumFlag) { // even without that risk now: it may have come up by the next attempt
-		sentences = append(sentences, "For a whole control plane, "+c.quorumFlag+" also accepts the loss of quorum.")
-	}
-	remedy := "To go ahead anyway, use " + strings.Join(flags, " ")
+	remedy := "To go ahead anyway, use " + acceptFlag(ids...)
 	if t.byPlane {
 		remedy += ", or select others with --member"
 	}
@@ -111,17 +109,14 @@ func (t *tracker) refuse(c change) error {
 
 // askForConsent shows the risks that lack it, and asks once for all. A yes covers each only for the VMs that have it now.
 func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) error {
-	var consents []string
 	var risks text.Groups
 	for _, t := range trackers {
 		for _, r := range t.unaccepted {
 			risks.Add(t.Name, r.String())
-			if !slices.Contains(consents, r.Consent) {
-				consents = append(consents, r.Consent)
-			}
 		}
 	}
-	answer, err := ask(ctx, strings.Join(risks.Lines(), "\n")+"\n"+text.Printable(strings.Join(consents, "? "))+"? [y/N] ")
+	question := "If you continue, you accept these risks:\n  " + strings.Join(risks.Lines(), "\n  ") + "\nContinue? [y/N] "
+	answer, err := ask(ctx, question)
 	if err != nil {
 		return fmt.Errorf("nothing was changed: %w", err)
 	}

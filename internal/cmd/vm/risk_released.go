@@ -33,14 +33,14 @@ func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk
 	// While the controller is down, only the server knows that a first installation has finished.
 	hasFinished := t.Data == v1alpha1.DataFirstInstallation && oem.Member.MayHoldData
 	mayHoldData := t.Data == v1alpha1.DataUsed || hasFinished || t.selected.PlaneDenied
-	add(mayHoldData, risk.DataOverwritten, "The disks may contain data.", "")
+	add(mayHoldData, risk.DataOverwritten, "The disks may contain data, which the ISO may overwrite.", "")
 	if mayHoldData && system.Boot.isArmed() && system.Boot.Target != redfish.BootHdd {
 		risks = append(risks, risk.ArmedInstaller("the target "+string(system.Boot.Target)))
 	}
-	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off.", "")
-	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the image.", "")
+	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off, so booting an ISO restarts it.", "")
+	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the ISO.", "")
 	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")
-	add(oem.RebootRepeatsInstaller, risk.InstallerRepeats, "The installer's reboot will start the image again.", "")
+	add(oem.RebootRepeatsInstaller, risk.InstallerRepeats, "The installer's reboot will start the ISO again.", "")
 	isProtected := oem.ControlPlane != "" && t.VM.Annotations[markers.ResetProtection] == "Refuse"
 	if isProtected && t.VM.Status.Ready {
 		risks = append(risks, risk.SecondResetRefused())

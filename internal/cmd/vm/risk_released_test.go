@@ -27,17 +27,17 @@ func TestWithAReleasedServerBootAndEjectStillAskForConsent(t *testing.T) {
 	s := newReleasedEnv(t)
 	s.AddRootClaim(0, "")                       // retained from a release without records
 	s.AddRootClaim(1, `{"v":1,"state":"Used"}`) // restored
-	require.Regexp(t, "(?s)The disks may contain data.*--reinstall.*checks failed for prod-0,prod-1$", s.boot(t, "prod"))
+	require.Regexp(t, "(?s)The disks may contain data.*--accept-risk DataOverwritten.*checks failed for prod-0,prod-1$", s.boot(t, "prod"))
 	s.planeDenied = true
-	require.Contains(t, s.boot(t, "vm/prod-2"), "use --reinstall")
+	require.Contains(t, s.boot(t, "vm/prod-2"), "use --accept-risk DataOverwritten")
 	s.planeDenied = false
 	require.Contains(t, s.run(t, "boot vm/prod-2 --iso "+s.images+"/missing.iso"), "BMC returned 400 Bad Request: The source has no such image")
 	require.Zero(t, s.writes.Load())
 
 	s.markUsed(t, 2) // as if the controller were down
 	require.Contains(t, s.boot(t, "vm/prod-2"), ": started")
-	require.Contains(t, s.boot(t, "vm/prod-2"), "use --restart")
-	require.Contains(t, s.run(t, "eject vm/prod-2"), "use --force")
+	require.Contains(t, s.boot(t, "vm/prod-2"), "use --accept-risk GuestRunning")
+	require.Contains(t, s.run(t, "eject vm/prod-2"), "use --accept-risk InstallerNeedsImage")
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall --restart"), ": started"))
 }
 

@@ -58,14 +58,14 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
 	require.Contains(t, s.run(t, "eject vm/plain"), "may still need the image")
-	require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall --restart.\n")
+	require.Contains(t, s.boot(t, "vm/plain"), "use --accept-risk DataOverwritten,GuestRunning.\n")
 
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain"}}
 	reboot := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"reboot"}}}`, guest.KeyDo)
 	require.NoError(t, s.cluster.Patch(t.Context(), vmi, client.RawPatch(types.MergePatchType, reboot)))
 	require.Contains(t, s.runUntilSuccess(t, "eject vm/plain"), "plain: ejected\n") // the next VMI may bring a warning
 	require.Regexp(t, "plain: Off\n$", s.run(t, "power off -l redfish-enabled --force"))
-	require.Contains(t, s.boot(t, "vm/plain"), "use --reinstall.\n")
+	require.Contains(t, s.boot(t, "vm/plain"), "use --accept-risk DataOverwritten.\n")
 }
 
 func TestAVMThatIsNotExposedGetsTheCommandThatExposesIt(t *testing.T) {

@@ -41,7 +41,7 @@ func open(path string) (*File, error) {
 		return nil, errors.New("it is a directory; name the ISO image in it")
 	}
 	if !info.Mode().IsRegular() {
-		return nil, errors.New("it is a pipe or a device; save the image to a file first")
+		return nil, errors.New("it is a pipe or a device; save the ISO to a file first")
 	}
 	file, err := os.Open(path) //nolint:gosec // the user names the file
 	if err != nil {
