@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/creack/pty"
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
@@ -49,4 +51,25 @@ func TestYAMLOutputKeepsTextAsText(t *testing.T) {
 	var out strings.Builder
 	require.NoError(t, cmdutil.YAML.Write(&out, map[string]string{"a": "yes", "b": "0123", "c": "<x>: y"}, nil))
 	require.Equal(t, []string{`a: "yes"`, `b: "0123"`, `c: '<x>: y'`, ""}, strings.Split(out.String(), "\n"))
+}
+
+func TestEveryFlagIsDescribedInSentencesAndOnlyAcceptRiskGivesConsent(t *testing.T) {
+	for _, c := range newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands() {
+		c.Flags().VisitAll(func(flag *pflag.Flag) {
+			require.Regexp(t, `^[A-Z].*\.$`, flag.Usage, "%s --%s", c.Name(), flag.Name)
+		})
+		if c.Flag("accept-risk") != nil {
+			require.NotRegexp(t, "--reinstall|--restart", c.Long+c.UsageString(), c.Name())
+		}
+	}
+}
+
+func TestOnATerminalFlagsAreWrappedToItsWidth(t *testing.T) {
+	terminal := openTerminal(t)
+	require.NoError(t, pty.Setsize(terminal.device, &pty.Winsize{Rows: 24, Cols: 100}))
+	require.Zero(t, Run(t.Context(), []string{"boot", "--help"}, Streams{Out: terminal.device, Err: terminal.device}, cmdutil.Factory{Env: noEnv}))
+	terminal.screen.waitFor(t, "--verbose")
+	_, flags, found := strings.Cut(terminal.screen.String(), "\nFlags:")
+	require.True(t, found)
+	require.NotRegexp(t, `[^\r\n]{101}`, flags)
 }

@@ -89,12 +89,30 @@ func isFirstContact(s Streams, f cmdutil.Factory) bool {
 	return err != nil
 }
 
+const rootHelp = `kubevirt-redfish lets tools that install and manage physical machines work with
+KubeVirt VMs. Such tools talk to a machine's BMC (baseboard management
+controller) through Redfish, a REST API. The kubevirt-redfish server acts as the
+BMC of each VM, so that they can power it and boot it from an ISO.
+
+It can also run the control plane of another Kubernetes cluster in VMs. You
+describe those VMs, which are called members, in a VirtualizedControlPlane. The
+controller creates them, and keeps enough of them running while you drain nodes.
+
+Without a command, the program runs serve, and accepts the flags of serve.`
+
 func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root := serve.NewCommand(f)
 	root.Use = cmdutil.Program
 	root.Short = "Redfish for KubeVirt virtual machines"
-	root.Long = "Serves KubeVirt VMs as Redfish systems, and manages control planes that run in them.\nWithout a command, it runs serve, and takes its flags."
-	root.Example = cmdutil.Example("serve --simulate", "doctor", "status --watch")
+	root.Long = rootHelp
+	root.Example = cmdutil.Example(
+		"# Try it on simulated VMs, without a cluster",
+		"serve --simulate",
+		"# Check the installation in your cluster",
+		"doctor",
+		"# Follow the health of the control planes",
+		"status --watch",
+	)
 	root.Version = CurrentBuild().String()
 	root.Args = rejectUnknownCommand(root.Args)
 	root.SilenceErrors = true
@@ -119,7 +137,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	addGroup(root, "Run the service", serve.NewCommand(f), hidden(controller.NewCommand(f)), serve.NewSimulateCommand(f))
 	root.AddCommand(serve.NewImportCommand(f), newVersion())
 	f.AddCompletions(root)
-	cmdutil.SetUsage(root)
+	cmdutil.SetUsage(root, s.Out)
 	return root
 }
 

@@ -68,7 +68,7 @@ func newVersion() *cobra.Command {
 	var format cmdutil.Format
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Print the version",
+		Short: "Print the version of this program",
 		Args:  cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			b := CurrentBuild()

@@ -14,9 +14,14 @@ import (
 )
 
 // FaultHelp documents the fault syntax for --help.
-const FaultHelp = `a fault consists of request selectors (default: all requests) and effects, for example
-"verb=list resource=virtualmachines status=500 times=3":
-  user=NAME verb=get|list|watch|create|update|patch|delete|deletecollection group=NAME resource=PLURAL[/SUBRESOURCE]
+const FaultHelp = `A fault consists of selectors and effects, as in
+"verb=list resource=virtualmachines status=500 times=3".
+
+The selectors choose the requests. Without any, the fault affects all requests:
+  user=NAME group=NAME resource=PLURAL[/SUBRESOURCE]
+  verb=get|list|watch|create|update|patch|delete|deletecollection
+
+The effects say what happens to those requests:
   latency=DURATION     delay the request
   status=CODE          respond with this status; retry-after=DURATION sets Retry-After
   deny                 respond with 403, like an RBAC denial
@@ -24,7 +29,10 @@ const FaultHelp = `a fault consists of request selectors (default: all requests)
   drop, drop-answer    close the connection before, or after, executing the request
   watch-lag=DURATION   delay watch events
   times=N              affect only the next N requests
-one-time faults: drop-watches resource=PLURAL, expire resource=PLURAL (expires resource versions)`
+
+Two more faults act only once, when you inject them:
+  drop-watches resource=PLURAL   close the watches of that resource
+  expire resource=PLURAL         expire its resource versions`
 
 var verbs = []string{"get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"}
 

@@ -21,22 +21,34 @@ type adoptFlags struct {
 	timeout  time.Duration
 }
 
+const adoptHelp = `Creates the VirtualizedControlPlane NAME from VMs in which a cluster's control
+plane already runs, so that the controller manages them from now on. Name the
+VMs, or select them with --selector.
+
+The VMs are not restarted, and keep their names, MAC addresses, UUIDs and disks.
+The controller's PodDisruptionBudget replaces the one that they have. If the
+command is interrupted, run it again.`
+
 // NewCommand returns the command adopt.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f adoptFlags
 	cmd := &cobra.Command{
 		Use:   "adopt NAME VM...",
-		Short: "Make existing VMs the members of a control plane, without a restart",
-		Long: "Creates the VirtualizedControlPlane NAME from existing VMs, which keep their names, MAC addresses, UUIDs and disks.\n" +
-			"Replaces their PodDisruptionBudget. If it is interrupted, run it again.",
-		Example: cmdutil.Example("adopt prod master-0 master-1 master-2 -n cp1 --dry-run", "adopt prod -n cp1 -l role=master"),
-		Args:    func(_ *cobra.Command, args []string) error { return f.parse(args) },
+		Short: "Put existing VMs under a VirtualizedControlPlane, without a restart",
+		Long:  adoptHelp,
+		Example: cmdutil.Example(
+			"# See the manifest that would be created",
+			"adopt prod master-0 master-1 master-2 -n cp1 --dry-run",
+			"# Adopt the VMs that have a label",
+			"adopt prod -n cp1 -l role=master",
+		),
+		Args: func(_ *cobra.Command, args []string) error { return f.parse(args) },
 	}
 	flags := cmd.Flags()
-	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VMs (default: from the kubeconfig context)")
-	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the VMs, instead of names")
-	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only check the VMs and print the manifest")
-	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "`TIME` to wait for the controller")
+	cmdutil.AddNamespaceFlag(cmd, "Look for the VMs in this `NAMESPACE`. The default comes from the kubeconfig context.")
+	flags.StringVarP(&f.selector, "selector", "l", "", "Adopt the VMs that match this label `SELECTOR`, instead of naming them.")
+	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "Check the VMs and print the manifest, but change nothing.")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Minute, "Wait at most this `TIME` for the controller to take over.")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: func() bool { return !f.dryRun }, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		f.Plane.Namespace, f.Out, f.Warn = c.Namespace, cmd.OutOrStdout(), func(text string) { cmdutil.Warn(cmd, text) }
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {

@@ -24,9 +24,13 @@ const (
 )
 
 // BMCHelp ends the description of each command that works with BMC credentials alone.
-const BMCHelp = "The server, its certificate and a login are found through the kubeconfig, unless flags give them.\n" +
-	"Without a kubeconfig, give --bmc-url and --username, or set $" + URLVariable + " and $" + UsernameVariable + ".\n" +
-	"Beside those, $" + CAFileVariable + " and $" + InsecureVariable + " stand for --ca-file and --insecure."
+const BMCHelp = `This command talks to the kubevirt-redfish server, which acts as the BMC
+(baseboard management controller) of each VM. It finds the server, its
+certificate and a login through your kubeconfig. If you have no kubeconfig, give
+--bmc-url and --username, or set $` + URLVariable + ` and
+$` + UsernameVariable + `. Together with these variables, you can set
+$` + CAFileVariable + ` or $` + InsecureVariable + ` in place of --ca-file or
+--insecure.`
 
 // urlFromEnvironment returns "" if the command line says where to connect, or as whom in Kubernetes.
 func (f Factory) urlFromEnvironment(cmd *cobra.Command) string {

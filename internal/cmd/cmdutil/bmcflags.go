@@ -33,10 +33,12 @@ type BMCFlags struct {
 // AddTo registers --bmc-url, --server-namespace, and the flags for TLS and the login.
 func (f *BMCFlags) AddTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.URL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status or the installation)")
+	flags.StringVar(&f.URL, "bmc-url", "",
+		"Reach the server at this `URL`, such as https://redfish.example.com. By default, the address is looked up in the cluster.")
 	AddServerNamespaceFlag(cmd, &f.namespace)
 	f.tls.AddTo(cmd)
-	flags.Lookup("ca-file").Usage = "PEM `FILE` of CAs for the BMC's certificate (default: system CAs and the installation's certificate)"
+	flags.Lookup("ca-file").Usage = "Verify the server's certificate with the CAs in this PEM `FILE`. " +
+		"By default, the system's CAs and the certificate that is stored in the cluster are trusted."
 	f.Login.addTo(cmd)
 }
 

@@ -30,9 +30,10 @@ type LoginFlags struct {
 
 func (f *LoginFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVarP(&f.login.Username, "username", "u", "", "`NAME` of the BMC user")
-	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the user's password (default: $"+PasswordVariable+", or a prompt)")
-	flags.StringVar(&f.tokenFile, "token-file", "", "`FILE` with a Kubernetes token, instead of --username")
+	flags.StringVarP(&f.login.Username, "username", "u", "", "Log in to the server as the user with this `NAME`.")
+	flags.StringVar(&f.passwordFile, "password-file", "",
+		"Read the password of --username from this `FILE`. By default, it comes from $"+PasswordVariable+" or a prompt.")
+	flags.StringVar(&f.tokenFile, "token-file", "", "Log in with the Kubernetes token in this `FILE`, instead of --username.")
 }
 
 // IsSet reports whether one of the flags was given.

@@ -45,8 +45,9 @@ type TLSFlags struct {
 // AddTo registers --ca-file, --insecure, --client-cert and --client-key.
 func (f *TLSFlags) AddTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC's certificate (default: system CAs)")
-	flags.BoolVar(&f.insecure, "insecure", false, "do not verify the BMC's certificate")
+	flags.StringVar(&f.caFile, "ca-file", "",
+		"Verify the server's certificate with the CAs in this PEM `FILE`. The default is the system's CAs.")
+	flags.BoolVar(&f.insecure, "insecure", false, "Do not verify the server's certificate.")
 	f.client.AddTo(cmd)
 }
 
@@ -92,8 +93,8 @@ type ClientCertificateFlags struct{ certFile, keyFile string }
 // AddTo registers --client-cert and --client-key.
 func (f *ClientCertificateFlags) AddTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.certFile, "client-cert", "", "PEM `FILE` with a client certificate, if the server requires one")
-	flags.StringVar(&f.keyFile, "client-key", "", "PEM `FILE` with the client certificate's key")
+	flags.StringVar(&f.certFile, "client-cert", "", "Present the client certificate in this PEM `FILE`, if the server requires one.")
+	flags.StringVar(&f.keyFile, "client-key", "", "Read the private key of --client-cert from this PEM `FILE`.")
 }
 
 // Load returns no certificate if the flags are not set.

@@ -37,9 +37,9 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 	var selected kubeconfig.Flags
 	var timeout time.Duration
 	AddKubeconfigFlags(cmd, &selected)
-	cmd.Flags().BoolP("verbose", "v", false, "trace requests on standard error, without secrets")
+	cmd.Flags().BoolP("verbose", "v", false, "Print each request to standard error. Secrets are left out.")
 	if cmd.Flags().Lookup("timeout") == nil {
-		cmd.Flags().DurationVar(&timeout, "timeout", 0, "give up after this `TIME`, such as 30s (default: no limit)")
+		cmd.Flags().DurationVar(&timeout, "timeout", 0, "Give up after this `TIME`, such as 30s. By default, there is no limit.")
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if timeout < 0 {

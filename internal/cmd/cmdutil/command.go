@@ -12,9 +12,20 @@ import (
 // Program is the name of the binary.
 const Program = "kubevirt-redfish"
 
-// Example formats command lines for a command's help.
+// Example formats command lines for a command's help. A line that starts with # explains the commands after it.
 func Example(lines ...string) string {
-	return "  " + Program + " " + strings.Join(lines, "\n  "+Program+" ")
+	var formatted []string
+	for i, line := range lines {
+		switch {
+		case !strings.HasPrefix(line, "#"):
+			formatted = append(formatted, "  "+Program+" "+line)
+		case i > 0:
+			formatted = append(formatted, "", "  "+line)
+		default:
+			formatted = append(formatted, "  "+line)
+		}
+	}
+	return strings.Join(formatted, "\n")
 }
 
 // NoArguments is the Args of a command that takes only flags.

@@ -1,10 +1,14 @@
 package cmdutil
 
 import (
+	"io"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	"golang.org/x/term"
 )
 
 // connectionFlags say how to reach the cluster or the server. Most users need none of them.
@@ -17,8 +21,10 @@ var bmcConnectionFlags = []string{
 }
 
 // SetUsage makes the help of root's commands list their connection flags apart. The root's own help omits its flags,
-// which are those of serve.
-func SetUsage(root *cobra.Command) {
+// which are those of serve. If out is a terminal, the flags' descriptions are wrapped to its width.
+func SetUsage(root *cobra.Command, out io.Writer) {
+	width := widthOf(out)
+	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages", ".FlagUsagesWrapped "+strconv.Itoa(width)))
 	printUsage := root.UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		apart := pflag.NewFlagSet("", pflag.ContinueOnError)
@@ -32,10 +38,23 @@ func SetUsage(root *cobra.Command) {
 		err := printUsage(cmd)
 		setHidden(apart, false)
 		if cmd != root && apart.HasFlags() {
-			cmd.Print("\nConnection flags:\n", apart.FlagUsages())
+			cmd.Print("\nConnection flags:\n", apart.FlagUsagesWrapped(width))
 		}
 		return err
 	})
+}
+
+// widthOf returns 0, which turns wrapping off, unless out is a terminal.
+func widthOf(out io.Writer) int {
+	fd, isTerminal := TerminalOf(out)
+	if !isTerminal {
+		return 0
+	}
+	width, _, err := term.GetSize(fd)
+	if err != nil {
+		return 0
+	}
+	return width
 }
 
 func isConnectionFlag(cmd *cobra.Command, name string) bool {

@@ -35,17 +35,18 @@ func AddNamespaceFlag(cmd *cobra.Command, usage string) *string {
 
 // AddServerNamespaceFlag adds --server-namespace.
 func AddServerNamespaceFlag(cmd *cobra.Command, namespace *string) {
-	cmd.Flags().Var((*namespaceFlag)(namespace), "server-namespace", "`NAMESPACE` in which the server is installed (default: from its ClusterRoleBinding)")
+	cmd.Flags().Var((*namespaceFlag)(namespace), "server-namespace",
+		"Look for the server in this `NAMESPACE`. By default, its ClusterRoleBinding says where it is installed.")
 }
 
 // ControlPlaneNamespaceUsage is the help of -n for a command that works on one control plane.
-const ControlPlaneNamespaceUsage = "`NAMESPACE` of the control plane (default: from the kubeconfig context)"
+const ControlPlaneNamespaceUsage = "Look for the control plane in this `NAMESPACE`. The default comes from the kubeconfig context."
 
 // AddScopeFlags adds -n and -A to a command that covers all namespaces by default. As in kubectl, -A wins. The result
 // returns "" for all.
 func AddScopeFlags(cmd *cobra.Command) (scope func(*Connection) string) {
-	namespace := AddNamespaceFlag(cmd, "only this `NAMESPACE` (default: all)")
-	all := cmd.Flags().BoolP("all-namespaces", "A", false, "all namespaces; this is the default")
+	namespace := AddNamespaceFlag(cmd, "Look only in this `NAMESPACE`. The default is all namespaces.")
+	all := cmd.Flags().BoolP("all-namespaces", "A", false, "Look in all namespaces, which is the default.")
 	return func(c *Connection) string {
 		switch {
 		case *all:

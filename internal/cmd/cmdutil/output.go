@@ -56,7 +56,7 @@ func (f formatFlag) choices() string {
 func AddOutputFlag(cmd *cobra.Command, f *Format, more ...Format) {
 	*f = Text
 	flag := formatFlag{value: f, allowed: slices.Concat([]Format{Text}, more, []Format{JSON, YAML})}
-	cmd.Flags().VarP(flag, "output", "o", "output `FORMAT`: "+flag.choices())
+	cmd.Flags().VarP(flag, "output", "o", "Print the result in this `FORMAT`: "+flag.choices()+".")
 	CompleteValues(cmd, "output", text.Strings(flag.allowed)...)
 }
 

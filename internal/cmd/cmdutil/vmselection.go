@@ -16,7 +16,7 @@ import (
 
 // AddSelectorFlag adds -l, for [ParseVMs].
 func AddSelectorFlag(cmd *cobra.Command) {
-	cmd.Flags().StringP("selector", "l", "", "select VMs by their `LABELS`, such as role=worker")
+	cmd.Flags().StringP("selector", "l", "", "Select the VMs that have these `LABELS`, such as role=worker.")
 }
 
 // VMArguments is the VMs that a command line names.

@@ -11,21 +11,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 )
 
+const checkHelp = `Checks a configuration file of the kubevirt-redfish server, so that you find
+mistakes before you deploy it. The command reports every error, including
+unknown keys. Warnings and hints do not change the exit code.
+
+Only the file is checked, and not the environment variables or flags that could
+override it. Use - as FILE to read standard input.`
+
 // NewCommand returns the command config, with its subcommand check.
 func NewCommand() *cobra.Command {
 	group := &cobra.Command{
 		Use:   "config",
-		Short: "Work with the configuration file",
+		Short: "Work with the server's configuration file",
 		Args:  cmdutil.NoArguments,
 		RunE: func(*cobra.Command, []string) error {
 			return cmdutil.UsageError(errors.New("missing subcommand: use config check FILE"))
 		},
 	}
 	group.AddCommand(&cobra.Command{
-		Use:   "check FILE",
-		Short: "Validate a configuration file",
-		Long: "Reports every error in a configuration file, including unknown keys. Warnings and hints do not change the exit " +
-			"code. Environment variables and flags are ignored. The FILE - is standard input.",
+		Use:               "check FILE",
+		Short:             "Check the server's configuration file for errors",
+		Long:              checkHelp,
 		Example:           cmdutil.Example("config check config.yaml", "config check - < config.yaml"),
 		ValidArgsFunction: cmdutil.OnlyFirst(cmdutil.Files),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -17,22 +17,40 @@ type connectFlags struct {
 	targetKubeconfig string
 }
 
+const connectHelp = `Connects the controller to the target cluster, which is the cluster whose
+control plane runs in the VMs of the VirtualizedControlPlane NAME.
+
+Without this connection, the controller sees only that a VM is running, and not
+whether it has rejoined etcd. With it, drains and restarts also wait until etcd
+is healthy again. Run the command once, after you have installed the target
+cluster.
+
+The command creates a read-only ServiceAccount in the target cluster, and stores
+its kubeconfig in a Secret next to the VirtualizedControlPlane. It then sets
+spec.health.target, and waits for the controller's first check. The
+administrator's credentials in FILE are used only for this, and are not stored.`
+
 // NewCommand returns the command connect.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f connectFlags
 	cmd := &cobra.Command{
 		Use:   "connect NAME --target-kubeconfig FILE",
-		Short: "Make drains and rollouts check a control plane's etcd",
-		Long: "Creates a read-only ServiceAccount in the target cluster, stores its kubeconfig in a Secret in the hosting cluster,\n" +
-			"sets spec.health.target and waits for the controller's first check. The credentials in FILE are not stored.",
-		Example: cmdutil.Example("connect prod -n cp1 --target-kubeconfig auth/kubeconfig"),
-		Args:    f.validate,
+		Short: "Let the controller check a control plane's etcd before each drain",
+		Long:  connectHelp,
+		Example: cmdutil.Example(
+			"# Connect the control plane prod, with the kubeconfig that its installer wrote",
+			"connect prod -n cp1 --target-kubeconfig auth/kubeconfig",
+		),
+		Args: f.validate,
 	}
 	flags := cmd.Flags()
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
-	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "", "kubeconfig `FILE` of an administrator of the target cluster")
-	flags.StringVar(&f.Server, "target-server", "", "`URL` at which the controller reaches the target's API server (default: from the target kubeconfig)")
-	flags.DurationVar(&f.Timeout, "timeout", time.Minute, "`TIME` to wait for the target cluster, and then for the controller")
+	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "",
+		"Reach the target cluster with this kubeconfig `FILE`, which must belong to an administrator.")
+	flags.StringVar(&f.Server, "target-server", "",
+		"Have the controller reach the target cluster's API server at this `URL`. The default is the one in --target-kubeconfig.")
+	flags.DurationVar(&f.Timeout, "timeout", time.Minute,
+		"Wait at most this `TIME` for the target cluster, and as long again for the controller.")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		f.Hosting, f.Plane.Namespace, f.Out = c.Client, c.Namespace, cmd.OutOrStdout()
 		return Run(ctx, f.Options)

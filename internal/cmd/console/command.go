@@ -28,27 +28,38 @@ type consoleFlags struct {
 	timeout time.Duration
 }
 
+const consoleHelp = `Attaches your terminal to a VM's serial console. Press Ctrl-] to detach. Every
+other key, including Ctrl-C, goes to the guest.
+
+Name the VM as vm/NAME, or give a --selector that matches exactly one VM. You
+can also give SYSTEM, which is the VM's name in Redfish: either its system ID,
+such as cp1.vm-1, or the whole BMC address that the command list prints.`
+
 // NewCommand returns the command console.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	f := consoleFlags{factory: factory}
 	cmd := &cobra.Command{
 		Use:   "console vm/NAME|SYSTEM",
-		Short: "Attach to a system's serial console",
-		Long: "Attaches the terminal to a serial console through the Redfish service. Ctrl-] detaches.\n" +
-			"A --selector must match one VM. SYSTEM is a BMC address or a system ID.\n" +
-			"The password of --username comes from --password-file, $" + cmdutil.PasswordVariable + " or a prompt.\n\n" + cmdutil.BMCHelp,
-		Example: cmdutil.Example("console vm/vm-1 -n cp1",
+		Short: "Attach to a VM's serial console",
+		Long:  consoleHelp + "\n\n" + cmdutil.BMCHelp,
+		Example: cmdutil.Example(
+			"# Attach to a VM",
+			"console vm/vm-1 -n cp1",
+			"# Attach without a kubeconfig, by system ID",
 			"console cp1.vm-1 --bmc-url https://bmc.example.com --username admin --ca-file bmc.crt",
-			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.vm-1 --token-file token"),
+			"# Attach by BMC address, with a Kubernetes token",
+			"console redfish-virtualmedia://bmc.example.com/redfish/v1/Systems/cp1.vm-1 --token-file token",
+		),
 		Args:              f.validate,
 		ValidArgsFunction: cmdutil.OnlyFirst(f.bmc.CompleteVMs(factory)),
 	}
-	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
+	cmdutil.AddNamespaceFlag(cmd, "Look for the VM in this `NAMESPACE`. The default comes from the kubeconfig context.")
 	cmdutil.AddSelectorFlag(cmd)
 	f.bmc.AddTo(cmd)
-	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "`URL` of the Redfish service, https://HOST:PORT, if SYSTEM is an ID")
+	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "This is an older form of --bmc-url `URL`.")
 	cmd.Flags().Lookup("url").Hidden = true // the released name of --bmc-url
-	cmd.Flags().DurationVar(&f.timeout, "timeout", 0, "give up finding the VM and the server after this `TIME` (default: no limit)")
+	cmd.Flags().DurationVar(&f.timeout, "timeout", 0,
+		"Give up if the VM and the server are not found within this `TIME`. By default, there is no limit.")
 	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return f.attachToVM(ctx, cmd, c)
 	}}).RunE

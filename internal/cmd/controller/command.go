@@ -31,12 +31,21 @@ type options struct {
 	tlsCipherSuites []string
 }
 
+const controllerHelp = `Runs the controller. It creates and watches the VMs of each
+VirtualizedControlPlane, and carries out each HostMaintenance. It also serves
+the eviction guard, a webhook that makes a drain wait while a control plane
+cannot spare a VM.
+
+The Helm chart and the manifests run this command in a Deployment, so you rarely
+need to run it yourself.`
+
 // NewCommand returns the command controller.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:     "controller",
-		Short:   "Run the control plane and maintenance controllers and the eviction webhook",
+		Short:   "Run the controller, which manages control planes and node maintenance",
+		Long:    controllerHelp,
 		Example: cmdutil.Example("controller --context hosting --bmc-url https://redfish.example.com"),
 		Args:    cmdutil.NoArguments,
 		PreRunE: func(*cobra.Command, []string) error {
@@ -64,15 +73,21 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	cmdutil.AddKubeconfigFlags(cmd, &o.cluster)
-	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` of the controller and the BMC server (default: the pod's, else kubevirt-redfish)")
-	flags.Var(namespacesFlag{&o.Namespaces}, "namespaces", "manage only the control planes in these `NAMESPACES`, comma-separated (default: all)")
-	flags.StringVar(&o.BMCURL, "bmc-url", "", "`URL` at which installers reach the BMC server (default: its Service)")
-	flags.StringVar(&o.ServerRole, "server-role", "", "ClusterRole `NAME` to bind the BMC server to in each control plane's namespace")
-	flags.StringVar(&o.GuardListen, "listen", ":9443", "`ADDRESS` of the eviction webhook, host:port")
-	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "`ADDRESS` of metrics and health, host:port")
-	flags.BoolVar(&o.LeaderElection, "leader-elect", true, "enable leader election; disable only with a single replica")
-	flags.StringVar(&o.tlsMinVersion, "tls-min-version", "1.2", "lowest TLS `VERSION` of the eviction webhook, 1.2 or 1.3")
-	flags.StringSliceVar(&o.tlsCipherSuites, "tls-cipher-suites", nil, "IANA `NAMES` of the webhook's TLS 1.2 cipher suites, comma-separated (default: Go's)")
+	flags.StringVarP(&o.Namespace, "namespace", "n", "",
+		"Expect the controller and the server to be installed in this `NAMESPACE`. "+
+			"The default is the pod's namespace, or else kubevirt-redfish.")
+	flags.Var(namespacesFlag{&o.Namespaces}, "namespaces",
+		"Manage only the control planes in these `NAMESPACES`, separated by commas. The default is all namespaces.")
+	flags.StringVar(&o.BMCURL, "bmc-url", "",
+		"Tell installers to reach the server at this `URL`. The default is the address of the server's Service.")
+	flags.StringVar(&o.ServerRole, "server-role", "", "Bind the server to the ClusterRole with this `NAME` in each control plane's namespace.")
+	flags.StringVar(&o.GuardListen, "listen", ":9443", "Serve the eviction guard at this `ADDRESS`, given as host:port.")
+	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "Serve metrics and health checks at this `ADDRESS`, given as host:port.")
+	flags.BoolVar(&o.LeaderElection, "leader-elect", true,
+		"Elect a leader among the replicas. Turn this off only if you run a single replica.")
+	flags.StringVar(&o.tlsMinVersion, "tls-min-version", "1.2", "Require at least this TLS `VERSION` for the eviction guard: 1.2 or 1.3.")
+	flags.StringSliceVar(&o.tlsCipherSuites, "tls-cipher-suites", nil,
+		"Allow only the TLS 1.2 cipher suites with these IANA `NAMES` for the eviction guard, separated by commas. The default is Go's list.")
 	cmd.MarkFlagsMutuallyExclusive("namespaces", "server-role") // that watches RoleBindings in all namespaces
 	return cmd
 }

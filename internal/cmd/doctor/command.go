@@ -22,22 +22,42 @@ type doctorFlags struct {
 	reportFile string
 }
 
+const doctorHelp = `Checks that kubevirt-redfish is installed correctly, and prints a fix for each
+problem. Run it after an installation or an upgrade, and whenever something does
+not work.
+
+It checks the pods and their versions, the configuration, the RBAC permissions,
+the TLS certificate and the webhook that guards evictions. It also checks what
+the installation depends on: KubeVirt, CDI (the Containerized Data Importer),
+storage, and ISO downloads over HTTPS. The command changes nothing, and needs
+the permissions in manifests/rbac/doctor.yaml.
+
+The exit code is 0 if no check has failed, 3 if one has, 1 if the checks could
+not run, and 2 if the command line is invalid.`
+
 // NewCommand returns the command doctor.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	f := doctorFlags{own: build{version: factory.Version, revision: factory.Revision}}
 	cmd := &cobra.Command{
 		Use:   "doctor",
-		Short: "Check an installation and print a fix for each problem",
-		Long: "Checks the workloads, versions, configuration, RBAC, KubeVirt, CDI, storage, certificate, eviction guard and HTTPS imports of an\n" +
-			"installation. Read-only; needs the RBAC permissions in manifests/rbac/doctor.yaml.\n\n" +
-			"Exit codes: 0 no check failed, 1 error, 2 usage error, 3 findings.",
-		Example: cmdutil.Example("doctor", "doctor -n redfish --strict -o json", "doctor --report report.yaml"),
-		Args:    cmdutil.NoArguments,
+		Short: "Check the installation of kubevirt-redfish, and print a fix for each problem",
+		Long:  doctorHelp,
+		Example: cmdutil.Example(
+			"# Check the installation",
+			"doctor",
+			"# Check it from a script, and treat warnings as failures",
+			"doctor -n redfish --strict -o json",
+			"# Collect what a bug report needs",
+			"doctor --report report.yaml",
+		),
+		Args: cmdutil.NoArguments,
 	}
 	cmdutil.AddOutputFlag(cmd, &f.output)
-	f.namespace = cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the installation (default: that of Deployment "+cmdutil.Program+", else "+cmdutil.Program+")")
-	cmd.Flags().BoolVar(&f.strict, "strict", false, "also exit with 3 for warnings and skipped checks")
-	cmd.Flags().StringVar(&f.reportFile, "report", "", "also write versions, checks, logs and objects to this new `FILE`, without secrets")
+	f.namespace = cmdutil.AddNamespaceFlag(cmd,
+		"Check the installation in this `NAMESPACE`. By default, the command looks for it in all namespaces.")
+	cmd.Flags().BoolVar(&f.strict, "strict", false, "Also exit with 3 if there is a warning, or if a check could not be made.")
+	cmd.Flags().StringVar(&f.reportFile, "report", "",
+		"Also write the versions, results, logs and objects to this new `FILE`, for a bug report. Secrets are left out.")
 	named := func(*cmdutil.Connection) string { return *f.namespace }
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: named, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return f.run(ctx, cmd, c)

@@ -10,13 +10,21 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 )
 
+const generateHelp = `Prints a random password, which you can give to a user in the configuration
+file, to a Redfish account or to a single VM.
+
+After too many failed logins, the server locks a user name out for a while, so
+that nobody can guess the password. A password from this command cannot be
+guessed. The server recognizes it, and accepts it even during a lockout. Use one
+for each client that must always get through, such as a fence agent that powers
+off failed machines.`
+
 // NewCommand returns the command generate-password.
 func NewCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "generate-password",
-		Short: "Generate a password that cannot be locked out",
-		Long: "Prints a random password for a configured user, a Redfish account or a VM's credentials. The server recognizes it, " +
-			"and accepts it even while wrong logins have locked out its user name. Give one to each fence agent.",
+		Use:     "generate-password",
+		Short:   "Generate a password that failed logins cannot lock out",
+		Long:    generateHelp,
 		Example: cmdutil.Example("generate-password"),
 		Args:    cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {

@@ -13,14 +13,21 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
+const hashHelp = `Prints the hash of a password, so that the server's configuration file does not
+have to contain the password itself. Put the result into a user's entry as
+password: {hash: ...}. It is a bcrypt hash, unless the password comes from
+generate-password.
+
+On a terminal, the command asks for the password. Otherwise it reads the first
+line of standard input. You cannot give the password as an argument, because
+other users of your machine could see it.`
+
 // NewCommand returns the command hash-password.
 func NewCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   "hash-password",
-		Short: "Hash a password for the configuration file",
-		Long: "Reads a password from the first line of standard input, or prompts on a terminal, and prints its hash " +
-			"for password: {hash: ...}. That is a bcrypt hash, unless the password is from generate-password. " +
-			"It takes no argument, because other users could see it.",
+		Use:     "hash-password",
+		Short:   "Hash a password for the server's configuration file",
+		Long:    hashHelp,
 		Example: cmdutil.Example("hash-password", "hash-password < password.txt"),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {

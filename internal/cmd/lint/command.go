@@ -24,29 +24,45 @@ type lintFlags struct {
 	audit vmpolicy.Options
 }
 
+const lintHelp = `Checks that the VMs in which a cluster's control plane runs can survive node
+drains and node failures. For example, they must be on separate nodes and have a
+PodDisruptionBudget. The command prints a fix for each problem. It changes
+nothing, and needs the permissions in manifests/rbac/lint.yaml.
+
+VMs that are in the same namespace and have the same value of the label
+` + vmpolicy.ClusterLabel + ` count as one control plane. If no VM in a namespace has that label,
+its VMs count as one control plane too. Otherwise the VMs without the label are
+skipped, unless --selector matches them. VMs that have the label role=worker
+instead are always skipped.
+
+The exit code is 0 if no rule is broken, 3 if one is, 1 if the checks could not
+run, and 2 if the command line is invalid. Warnings go to standard error, and
+change the exit code only with --strict.`
+
 // NewCommand returns the command lint.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f lintFlags
 	cmd := &cobra.Command{
 		Use:   "lint",
-		Short: "Check control plane VMs and their PodDisruptionBudgets",
-		Long: "Checks that control plane VMs and their PodDisruptionBudgets can survive node drains and failures.\n" +
-			"Read-only; needs the RBAC permissions in manifests/rbac/lint.yaml.\n\n" +
-			"VMs in a namespace with the same " + vmpolicy.ClusterLabel + " label form one control plane. So do unlabeled VMs, but next to labeled ones\n" +
-			"they are skipped unless --selector matches them. Workers, which have the label role=worker instead, are always skipped.\n" +
-			"Exit codes: 0 no findings, 1 error, 2 usage error, 3 findings.\n" +
-			"Warnings go to standard error, and count as findings only with --strict.\n\n" +
-			"Rules: " + strings.Join(text.Strings(vmpolicy.Rules()), ", "),
-		Example: cmdutil.Example("lint -A", "lint -n cp1 --boot-mode UEFI -o json"),
+		Short: "Check that existing control plane VMs can survive drains and node failures",
+		Long:  lintHelp + "\n\nThese are the rules, by the names that --accept takes:\n" + strings.Join(text.Strings(vmpolicy.Rules()), ", ") + ".",
+		Example: cmdutil.Example(
+			"# Check the control planes of all namespaces",
+			"lint -A",
+			"# Check one namespace, whose installer is configured for UEFI",
+			"lint -n cp1 --boot-mode UEFI -o json",
+		),
 		Args:    cmdutil.NoArguments,
 		PreRunE: func(*cobra.Command, []string) error { return f.parse() },
 	}
 	flags := cmd.Flags()
 	scope := cmdutil.AddScopeFlags(cmd)
-	flags.StringVarP(&f.selector, "selector", "l", "", "label `SELECTOR` of the member VMs")
-	flags.StringVar(&f.bootMode, "boot-mode", "", "boot `MODE` configured in the installer: UEFI, UEFISecureBoot or legacy (default: from each VM)")
-	flags.StringSliceVar(&f.accepted, "accept", nil, "`RULES` to ignore, such as pinned-disk")
-	flags.BoolVar(&f.strict, "strict", false, "also exit with 3 for warnings")
+	flags.StringVarP(&f.selector, "selector", "l", "", "Check only the VMs that match this label `SELECTOR`.")
+	flags.StringVar(&f.bootMode, "boot-mode", "",
+		"Check the VMs' firmware against the boot `MODE` that the installer is configured for: UEFI, UEFISecureBoot or legacy. "+
+			"By default, any firmware that a VM sets explicitly is accepted.")
+	flags.StringSliceVar(&f.accepted, "accept", nil, "Ignore these `RULES`, such as pinned-disk.")
+	flags.BoolVar(&f.strict, "strict", false, "Also exit with 3 if there is a warning.")
 	cmdutil.CompleteValues(cmd, "boot-mode", text.Strings(vmpolicy.Firmwares())...)
 	cmdutil.CompleteValues(cmd, "accept", text.Strings(vmpolicy.Rules())...)
 	cmdutil.AddOutputFlag(cmd, &f.output)

@@ -20,14 +20,27 @@ type listFlags struct {
 	scope  func(*cmdutil.Connection) string
 }
 
+const listHelp = `Lists the VMs that can be managed through Redfish. The table shows each VM's
+power state, the ISO that is inserted, and the BMC address to give to an
+installer. Any problems with the VMs are printed below it. The command changes
+nothing.
+
+A VM is listed only if it is exposed, which means that the server's
+configuration selects it or that it belongs to a VirtualizedControlPlane.`
+
 // NewCommand returns the command list.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f listFlags
 	cmd := &cobra.Command{
-		Use:     "list",
-		Short:   "List the exposed VMs with power, media and BMC address",
-		Long:    "Lists the VMs that the Redfish server exposes, as it reports them. Below the table, it says what is wrong with any. Read-only.\n\n" + cmdutil.BMCHelp,
-		Example: cmdutil.Example("list", "list -n cp1 -l role=worker -o wide"),
+		Use:   "list",
+		Short: "List the VMs that have a BMC, with their power state and ISO",
+		Long:  listHelp + "\n\n" + cmdutil.BMCHelp,
+		Example: cmdutil.Example(
+			"# List the VMs of all namespaces",
+			"list",
+			"# List the workers of one namespace, with their health and node",
+			"list -n cp1 -l role=worker -o wide",
+		),
 		Args: func(cmd *cobra.Command, args []string) (err error) {
 			if err := cmdutil.NoArguments(cmd, args); err != nil {
 				return err

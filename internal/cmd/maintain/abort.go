@@ -28,13 +28,26 @@ const (
 	adviceTimeout = 2 * time.Second
 )
 
+const abortHelp = `Aborts a HostMaintenance, which is the object that the command maintain creates.
+The controller uncordons the node that it was working on, and drains no further
+nodes. The command waits until that is done.
+
+You can leave out NAME if only one maintenance is active. To go on with the next
+node instead of aborting, use release.`
+
 // NewAbortCommand returns the command abort.
 func NewAbortCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "abort [NAME]",
-		Short:   "Abort a maintenance and uncordon its node",
-		Example: cmdutil.Example("abort", "abort hm/kernel"),
-		Args:    cobra.MaximumNArgs(1),
+		Use:   "abort [NAME]",
+		Short: "Abort a maintenance and uncordon its node",
+		Long:  abortHelp,
+		Example: cmdutil.Example(
+			"# Abort the only active maintenance",
+			"abort",
+			"# Abort the maintenance named kernel",
+			"abort hm/kernel",
+		),
+		Args: cobra.MaximumNArgs(1),
 	}
 	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {
 		return c.Abort(ctx, strings.Join(args, ""))

@@ -20,6 +20,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
+const checkDrainHelp = `Checks whether you can drain all the given nodes now, without taking down a
+control plane that runs in VMs on them. The command lists the VMs of those
+control planes, and says what would block the drain. It changes nothing.
+
+The exit code is 0 if the drain is safe, 3 if it is not, 1 if the check could
+not run, and 2 if the command line is invalid.`
+
 // NewDrainCommand returns the command drain.
 func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 	var format cmdutil.Format
@@ -28,9 +35,13 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 		Use:     "check-drain NODE...",
 		Aliases: []string{"drain"},
 		Short:   "Check whether nodes can be drained now",
-		Long: "Lists the control plane members on the nodes and checks whether all the nodes can be drained now. Read-only.\n" +
-			"Exit codes: 0 safe, 1 error, 2 usage error, 3 not safe.",
-		Example: cmdutil.Example("check-drain node-1", "check-drain node/node-1 node/node-4 -o json"),
+		Long:    checkDrainHelp,
+		Example: cmdutil.Example(
+			"# Check one node",
+			"check-drain node-1",
+			"# Check whether two nodes can be drained together",
+			"check-drain node/node-1 node/node-4 -o json",
+		),
 		Args: func(cmd *cobra.Command, args []string) error {
 			if cmd.CalledAs() == "drain" && !check { // success would suggest that the nodes are empty
 				return errors.New("use maintain to drain nodes, or check-drain to see whether that is safe")
@@ -41,7 +52,7 @@ func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&check, "check", false, "required with the alias drain")
+	cmd.Flags().BoolVar(&check, "check", false, "Confirm that the older name drain is meant as check-drain.")
 	cmd.Flags().Lookup("check").Hidden = true
 	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide)
 	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {

@@ -23,17 +23,34 @@ type maintainOptions struct {
 	format                    cmdutil.Format
 }
 
+const maintainHelp = `Takes nodes out of service one at a time, for work such as a kernel update. A
+control plane that runs in VMs needs a majority of them, its quorum. So the next
+node is drained only when the VMs of the previous one are healthy again.
+
+The command creates a HostMaintenance object. For each node, the controller then:
+  1. waits until every control plane can spare the node,
+  2. cordons and drains the node,
+  3. holds it, which means that it stays cordoned while you work on it,
+  4. uncordons it, and waits until its control plane VMs are healthy.
+
+By default, a node is held until you run the command release. The maintenance
+goes on if this command ends, so use abort to stop it. To follow a maintenance
+that already exists, give --name and --follow but no nodes.`
+
 // NewMaintainCommand returns the command maintain.
 func NewMaintainCommand(factory cmdutil.Factory) *cobra.Command {
 	var o maintainOptions
 	cmd := &cobra.Command{
 		Use:   "maintain NODE...",
-		Short: "Drain nodes one at a time without losing control plane quorum",
-		Long: "Creates a HostMaintenance. For each node, the controller waits until the control planes can spare it,\n" +
-			"cordons, drains and holds it, uncordons it, and waits until its members are healthy again.\n\n" +
-			"With --name and --follow but no nodes, follows an existing HostMaintenance.",
-		Example: cmdutil.Example("maintain node-1 node-2 --follow", "maintain -l rack=a --hold reboot --on-failure skip --dry-run"),
-		Args:    func(_ *cobra.Command, args []string) error { return o.complete(args) },
+		Short: "Drain nodes one at a time, and keep the control planes available",
+		Long:  maintainHelp,
+		Example: cmdutil.Example(
+			"# Maintain two nodes in turn, and show the progress",
+			"maintain node-1 node-2 --follow",
+			"# Preview the maintenance of a rack, where each node is held until it has rebooted",
+			"maintain -l rack=a --hold reboot --on-failure skip --dry-run",
+		),
+		Args: func(_ *cobra.Command, args []string) error { return o.complete(args) },
 	}
 	o.addFlags(cmd)
 	withRunner(factory, cmd, func() bool { return !o.dryRun && o.selectsNodes() }, func(ctx context.Context, c runner, _ []string) error {
@@ -56,18 +73,27 @@ func NewMaintainCommand(factory cmdutil.Factory) *cobra.Command {
 
 func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 	flags, spec := cmd.Flags(), &o.object.Spec
-	flags.StringVarP(&o.selector, "selector", "l", "", "label `SELECTOR` of the nodes, instead of names")
-	flags.StringVar(&o.hold, "hold", "release", "hold a drained node `UNTIL` release (the command) or reboot, or for a duration such as 10m")
-	flags.BoolVarP(&o.follow, "follow", "f", false, "show progress; exit with 1 unless all nodes succeed")
-	cmdutil.AddDryRunFlag(cmd, &o.dryRun, "only validate, and list the nodes with their members and what blocks them now")
-	flags.StringVar(&o.object.Name, "name", "", "`NAME` of the HostMaintenance (default: generated)")
-	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false, "allow control planes with a single member, or without quorum, to go down with their node")
-	flags.BoolVar(&spec.Rebalance, "rebalance", false, "at the end, restart members that share a node if another is free")
-	flags.StringVar(&o.onFailure, "on-failure", "stop", "`ACTION` after a node fails: stop, or skip to do the remaining nodes")
-	flags.Var((*stepTimeout)(&spec.Timeouts.Check), "check-timeout", "`TIME` that a node may wait until it is safe to drain; 0 is no limit (default: 2h)")
-	flags.Var((*stepTimeout)(&spec.Timeouts.Drain), "drain-timeout", "`TIME` that a node's drain may take (default: 30m)")
-	flags.Var((*stepTimeout)(&spec.Timeouts.Hold), "hold-timeout", "`TIME` that a node may be held (default: no limit)")
-	flags.Var((*stepTimeout)(&spec.Timeouts.Return), "return-timeout", "`TIME` that a node and its members may take to recover (default: 1h)")
+	flags.StringVarP(&o.selector, "selector", "l", "", "Maintain the nodes that match this label `SELECTOR`, instead of naming them.")
+	flags.StringVar(&o.hold, "hold", "release",
+		"Hold each drained node `UNTIL` you run the command release (release), it has rebooted (reboot), or a time has passed (such as 10m).")
+	flags.BoolVarP(&o.follow, "follow", "f", false,
+		"Show the progress until the maintenance ends. The exit code is 1 unless all nodes succeed.")
+	cmdutil.AddDryRunFlag(cmd, &o.dryRun, "List the nodes with their control plane VMs and what blocks them now, but change nothing.")
+	flags.StringVar(&o.object.Name, "name", "", "Give the HostMaintenance this `NAME`. By default, a name is generated.")
+	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false,
+		"Drain a node even if that takes down a control plane that has only one VM, or that has no quorum anyway.")
+	flags.BoolVar(&spec.Rebalance, "rebalance", false,
+		"At the end, restart control plane VMs that share a node, so that they move to a free one.")
+	flags.StringVar(&o.onFailure, "on-failure", "stop",
+		"Take this `ACTION` when a node fails: stop the maintenance (stop), or go on with the next node (skip).")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Check), "check-timeout",
+		"Fail a node that is not safe to drain within this `TIME`. The default is 2h, and 0 means no limit.")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Drain), "drain-timeout",
+		"Fail a node whose drain takes longer than this `TIME`. The default is 30m.")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Hold), "hold-timeout",
+		"Fail a node that is held for longer than this `TIME`. By default, there is no limit.")
+	flags.Var((*stepTimeout)(&spec.Timeouts.Return), "return-timeout",
+		"Fail a node if it and its control plane VMs have not recovered within this `TIME`. The default is 1h.")
 	cmdutil.AddOutputFlag(cmd, &o.format, cmdutil.Name)
 	cmdutil.CompleteValues(cmd, "hold", "release", "reboot")
 	cmdutil.CompleteValues(cmd, "on-failure", "stop", "skip")

@@ -18,24 +18,45 @@ type overrideFlags struct {
 	remove   bool
 }
 
+const overrideHelp = `Lets drains evict the VMs of the given control planes, even when that is not
+safe. Normally a drain waits as long as a control plane could lose its quorum,
+which is the majority of VMs that etcd needs. Use an override when a broken
+control plane blocks work that cannot wait. Its cluster may then stop working.
+
+If you name a node, the override applies only to that node, and its VMs are
+evicted at once. If you name none, it applies to all nodes, as you need for a
+cluster upgrade. An eviction then still waits while another VM of the same
+control plane is restarting.
+
+The override is stored as an annotation on the nodes, and expires after the time
+in --for. Each eviction that needs it is logged and recorded as an Event.`
+
 // NewOverrideCommand returns the command override.
 func NewOverrideCommand(factory cmdutil.Factory) *cobra.Command {
 	var f overrideFlags
 	cmd := withRunner(factory, &cobra.Command{
 		Use:   "override [NODE] --control-plane NAMESPACE/NAME --reason TEXT",
-		Short: "Let drains evict a control plane's members, even if that breaks quorum",
-		Long: "Lets any drain evict the members of these control planes, whatever their state. The target clusters can lose quorum.\n" +
-			"Without a node it applies to all nodes, as for an upgrade, and a member still waits while another one restarts. With a node nothing waits.\n" +
-			"The override is an annotation on the nodes, and each eviction that needs it is logged and recorded as an Event.",
-		Example: cmdutil.Example("override --control-plane cp1/prod --reason 'cluster upgrade' --for 8h", "override --control-plane cp1/prod --remove",
-			"override node-1 --control-plane cp1/prod --reason 'kernel update' --for 2h", "override node-1 --remove"),
+		Short: "Let drains evict a control plane's VMs, even if that takes it down",
+		Long:  overrideHelp,
+		Example: cmdutil.Example(
+			"# Keep the control plane cp1/prod from blocking a cluster upgrade",
+			"override --control-plane cp1/prod --reason 'cluster upgrade' --for 8h",
+			"# End that override early",
+			"override --control-plane cp1/prod --remove",
+			"# Allow the drain of one node",
+			"override node-1 --control-plane cp1/prod --reason 'kernel update' --for 2h",
+			"# End that override early",
+			"override node-1 --remove",
+		),
 		Args: f.validate,
 	}, cmdutil.Always, f.run)
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.ControlPlanes, "control-plane", nil, "control planes that may be disrupted, each as `NAMESPACE/NAME`")
-	flags.StringVar(&f.Reason, "reason", "", "`TEXT` for the log and the Events")
-	flags.DurationVar(&f.duration, "for", time.Hour, "`TIME` that the override lasts")
-	flags.BoolVar(&f.remove, "remove", false, "end the override of the node, or that of the control planes for all nodes")
+	flags.StringSliceVar(&f.ControlPlanes, "control-plane", nil,
+		"Let drains take down the control plane `NAMESPACE/NAME`. You can repeat the flag.")
+	flags.StringVar(&f.Reason, "reason", "", "Record this `TEXT` as the reason in the log and the Events.")
+	flags.DurationVar(&f.duration, "for", time.Hour, "End the override after this `TIME`.")
+	flags.BoolVar(&f.remove, "remove", false,
+		"End an override now. Name the node, or use --control-plane for an override that applies to all nodes.")
 	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.NodeType, cmdutil.Nodes))
 	factory.CompleteFlag(cmd, "control-plane", qualifiedControlPlanes)
 	return cmdutil.NodeType.Accept(cmd)

@@ -17,13 +17,25 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
+const releaseHelp = `Tells the controller that you have finished your work on a node. After the
+command maintain has drained a node, it holds the node, which means that it
+keeps it cordoned. Once you release the node, the controller uncordons it, waits
+until its control plane VMs are healthy, and goes on with the next node.
+
+Only one node is held at a time, so you can leave out NODE. If you give it, the
+command fails unless that is the node being held.`
+
 // NewReleaseCommand returns the command release.
 func NewReleaseCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "release [NODE]",
-		Short:   "Release a drained node so that maintenance continues",
-		Example: cmdutil.Example("release node-1"),
-		Args:    cobra.MaximumNArgs(1),
+		Use:   "release [NODE]",
+		Short: "Return a drained node to service, so that the maintenance goes on",
+		Long:  releaseHelp,
+		Example: cmdutil.Example(
+			"# Release node-1 after your work on it",
+			"release node-1",
+		),
+		Args: cobra.MaximumNArgs(1),
 	}
 	withRunner(factory, cmd, cmdutil.Always, func(ctx context.Context, c runner, args []string) error {
 		return c.Release(ctx, strings.Join(args, ""))

@@ -10,16 +10,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
+const restartHelp = `Restarts the running VMs of the VirtualizedControlPlane NAME, which are called
+its members. To keep the control plane available, the controller restarts a
+member only while all the others are healthy.
+
+The command shows the progress. The controller does the work, so the restart
+goes on if you interrupt the command.`
+
 // NewRestartCommand returns the command restart.
 func NewRestartCommand(factory cmdutil.Factory) *cobra.Command {
 	var o RestartOptions
 	cmd := &cobra.Command{
 		Use:     "rolling-restart NAME",
 		Aliases: []string{"restart"},
-		Short:   "Restart a control plane's members one at a time",
-		Long: "Asks the controller to restart the running members of a VirtualizedControlPlane, each while all others are healthy,\n" +
-			"and shows the progress. The restart continues if this command ends.",
-		Example: cmdutil.Example("rolling-restart prod -n cp1", "rolling-restart vcp/prod --member prod-1"),
+		Short:   "Restart a control plane's VMs one at a time",
+		Long:    restartHelp,
+		Example: cmdutil.Example(
+			"# Restart all members",
+			"rolling-restart prod -n cp1",
+			"# Restart one member, as soon as the others are healthy",
+			"rolling-restart vcp/prod --member prod-1",
+		),
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) != 1 || args[0] == "":
@@ -35,8 +46,9 @@ func NewRestartCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	flags := cmd.Flags()
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
-	flags.StringSliceVar(&o.Members, "member", nil, "`NAMES` of the member VMs (default: all)")
-	flags.DurationVar(&o.Timeout, "timeout", time.Hour, "`TIME` to wait until the members are healthy again; 0 returns at once")
+	flags.StringSliceVar(&o.Members, "member", nil, "Restart only the members with these `NAMES`. The default is all members.")
+	flags.DurationVar(&o.Timeout, "timeout", time.Hour,
+		"Wait at most this `TIME` until the members are healthy again. With 0, the command returns at once.")
 	cmd.ValidArgsFunction = cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes))
 	return cmdutil.ControlPlaneType.Accept(factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		o.Plane.Namespace, o.Plane.Name = c.Namespace, args[0]

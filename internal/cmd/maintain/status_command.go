@@ -12,19 +12,37 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
+const statusHelp = `Shows the control planes that run in this cluster's VMs, or only those named
+NAME. The command changes nothing.
+
+It prints up to four tables: the control planes, their VMs (called members), the
+nodes of this cluster, and any maintenance that is in progress. Below them, it
+explains each problem and says what blocks a drain.
+
+If you have no cluster-wide permissions, give --namespace. The command then
+shows what it can read there, and says what is unknown.`
+
 // NewStatusCommand returns the command status.
 func NewStatusCommand(factory cmdutil.Factory) *cobra.Command {
 	var format cmdutil.Format
 	var watch bool
 	cmd := &cobra.Command{
-		Use: "status [NAME]", Short: "Show control planes, members, nodes and active maintenance", Args: cobra.MaximumNArgs(1),
-		Long: "Shows the control planes, or those named NAME, with their members and nodes, and any active maintenance.\n" +
-			"With --namespace, it also works without cluster-wide permissions, and says what is then unknown.",
-		Example: cmdutil.Example("status", "status prod -n cp1 --watch", "status -o json"),
+		Use:   "status [NAME]",
+		Short: "Show the health of control planes, and which nodes can be drained",
+		Long:  statusHelp,
+		Example: cmdutil.Example(
+			"# Show all control planes",
+			"status",
+			"# Follow one control plane while it changes",
+			"status prod -n cp1 --watch",
+			"# Print the status for a script",
+			"status -o json",
+		),
+		Args: cobra.MaximumNArgs(1),
 	}
 	namespace := cmdutil.AddScopeFlags(cmd)
 	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide, cmdutil.Name)
-	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "print the status again whenever it changes")
+	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "Keep running, and print the status again whenever it changes.")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: namespace, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		scope, out := Scope{Namespace: namespace(c), Name: strings.Join(args, "")}, newRunner(cmd, c)
 		out.wide = format == cmdutil.Wide

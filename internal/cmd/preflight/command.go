@@ -35,16 +35,38 @@ type preflightFlags struct {
 	clientCertificate cmdutil.ClientCertificateFlags
 }
 
+const preflightHelp = `Checks that this cluster can run a control plane, so that you find problems
+before an installation fails. The command prints a fix for each problem, and
+exits with 3 if a check has failed.
+
+For a control plane that runs in VMs, give the manifest of its
+VirtualizedControlPlane with -f. The command checks the nodes, storage, networks
+and DNS names that it needs, without applying it. Two further checks create
+temporary objects, so you must ask for them: --latency-image measures whether
+the storage is fast enough for etcd, and --rehearse boots an ISO in a temporary
+VM.
+
+For hosted control planes, which run as pods, give --etcd-storage-class instead.
+The command measures the latency of that StorageClass, and looks for
+LoadBalancer Services that have no address. This needs neither KubeVirt nor
+kubevirt-redfish in the cluster.`
+
 // NewCommand returns the command preflight.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	o := preflightFlags{maxSize: resource.QuantityValue{Quantity: resource.MustParse("100Gi")}}
 	cmd := &cobra.Command{
-		Use: "preflight -f FILE | --etcd-storage-class NAME", Short: "Check a cluster's prerequisites for a control plane", Args: cmdutil.NoArguments,
-		Long: "With -f, checks that the hosting cluster can run the VirtualizedControlPlane in the file.\n\n" +
-			"With --etcd-storage-class, checks a management cluster, where hosted control planes run as pods. It measures the latency of\n" +
-			"that class, and looks for LoadBalancer Services without an address. That needs neither KubeVirt nor an installation.",
-		Example: cmdutil.Example("preflight -f prod.yaml -n cp1", "preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json",
-			"preflight -n clusters --etcd-storage-class nvme --etcd-members 6 --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d"),
+		Use:   "preflight -f FILE | --etcd-storage-class NAME",
+		Short: "Check that a cluster can run a control plane before you create it",
+		Long:  preflightHelp,
+		Example: cmdutil.Example(
+			"# Check a manifest before you apply it",
+			"preflight -f prod.yaml -n cp1",
+			"# Also boot the installer's ISO in a temporary VM",
+			"preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json",
+			"# Check the storage for two hosted control planes with three etcd members each",
+			"preflight -n clusters --etcd-storage-class nvme --etcd-members 6 --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d",
+		),
+		Args: cmdutil.NoArguments,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if err := o.complete(cmd, factory); err != nil {
 				return cmdutil.UsageError(err)
@@ -72,23 +94,33 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 
 func (o *preflightFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringArrayVarP(&o.files, "filename", "f", nil, "`FILE` with one VirtualizedControlPlane, or with objects that it needs; can be repeated, and - is standard input")
-	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` to check it in (default: the file's, else the kubeconfig's)")
+	flags.StringArrayVarP(&o.files, "filename", "f", nil,
+		"Read the VirtualizedControlPlane, and any objects that it needs, from this `FILE`. You can repeat the flag. Use - for standard input.")
+	cmdutil.AddNamespaceFlag(cmd,
+		"Check the control plane as if it were in this `NAMESPACE`. The default comes from the file, or else from the kubeconfig context.")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
-	flags.BoolVar(&o.Strict, "strict", false, "also exit with 3 for warnings and skipped checks")
-	flags.StringVar(&o.caFile, "ca-file", "", "PEM `FILE` of CAs for the BMC and the image server, besides the system's and the installation's certificate")
+	flags.BoolVar(&o.Strict, "strict", false, "Also exit with 3 if there is a warning, or if a check could not be made.")
+	flags.StringVar(&o.caFile, "ca-file", "",
+		"Also trust the CAs in this PEM `FILE` for the kubevirt-redfish server and for the web servers of ISOs and disk images.")
 	cmdutil.AddServerNamespaceFlag(cmd, &o.serverNamespace)
 	o.clientCertificate.AddTo(cmd)
-	flags.StringVar(&o.ISO, "iso", "", "`URL` of the installer's image")
-	flags.Var(&o.maxSize, "iso-max-size", "`SIZE` configured as datavolume.max_size in the BMC server")
-	flags.StringVar(&o.Latency.Image, "latency-image", "", "measure storage latency with Jobs that run this `IMAGE` of "+cmdutil.Program)
-	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0, "`NUMBER` of nodes to measure at once (default: spec.replicas)")
-	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1, "measure under the load of this `NUMBER` of clusters, with one writer and volume for each on every node")
-	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "`TIME` limit per Job")
-	flags.BoolVar(&o.Rehearsal.Enabled, "rehearse", false, "boot --iso on a temporary member through its BMC, as an installer would")
-	flags.DurationVar(&o.Rehearsal.Timeout, "rehearsal-timeout", 5*time.Minute, "`TIME` limit per step of the rehearsal")
-	flags.StringVar(&o.Management.StorageClass, "etcd-storage-class", "", "check a management cluster, whose hosted etcd will use the StorageClass with this `NAME`; needs --latency-image")
-	flags.IntVar(&o.Management.EtcdMembers, "etcd-members", 3, "`NUMBER` of etcd members in all hosted control planes; as many writers run at once")
+	flags.StringVar(&o.ISO, "iso", "", "Check that the installer's ISO can be downloaded from this `URL`.")
+	flags.Var(&o.maxSize, "iso-max-size",
+		"Fail if the ISO is larger than this `SIZE`. Set it to datavolume.max_size of the server's configuration.")
+	flags.StringVar(&o.Latency.Image, "latency-image", "",
+		"Measure the storage latency with Jobs that run this container `IMAGE` of "+cmdutil.Program+".")
+	flags.IntVar(&o.Latency.Parallel, "latency-parallel", 0,
+		"Measure the latency on this `NUMBER` of nodes at once. The default is the control plane's spec.replicas.")
+	flags.IntVar(&o.Latency.Clusters, "latency-clusters", 1,
+		"Measure the latency under the load of this `NUMBER` of clusters. Each adds one writer and one volume on every node.")
+	flags.DurationVar(&o.Latency.Timeout, "latency-timeout", 5*time.Minute, "Allow each Job that measures the latency this much `TIME`.")
+	flags.BoolVar(&o.Rehearsal.Enabled, "rehearse", false,
+		"Create a temporary VM and boot --iso in it through Redfish, as an installer would.")
+	flags.DurationVar(&o.Rehearsal.Timeout, "rehearsal-timeout", 5*time.Minute, "Allow each step of --rehearse this much `TIME`.")
+	flags.StringVar(&o.Management.StorageClass, "etcd-storage-class", "",
+		"Check a cluster for hosted control planes, whose etcd will use the StorageClass with this `NAME`. This needs --latency-image.")
+	flags.IntVar(&o.Management.EtcdMembers, "etcd-members", 3,
+		"Run this `NUMBER` of writers at once for --etcd-storage-class. Give the number of etcd members in all hosted control planes together.")
 }
 
 func (o *preflightFlags) isForManagement() bool { return o.Management.StorageClass != "" }

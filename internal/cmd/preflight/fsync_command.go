@@ -12,13 +12,23 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
+const fsyncProbeHelp = `Measures whether the storage of a directory is fast enough for etcd. Because
+etcd waits for each write to reach the disk, slow storage makes a cluster
+unstable. The command writes small blocks to a temporary file in the same way,
+and reports how long they took.
+
+You rarely need to run it yourself: preflight --latency-image runs it in Jobs.`
+
 // NewFsyncProbeCommand returns the command fsync-probe.
 func NewFsyncProbeCommand() *cobra.Command {
 	var o FsyncOptions
 	var resultFile string
 	size := resource.QuantityValue{Quantity: resource.MustParse("22Mi")}
 	cmd := &cobra.Command{
-		Use: "fsync-probe", Short: "Measure whether the storage of a directory is fast enough for etcd", Args: cmdutil.NoArguments,
+		Use:     "fsync-probe",
+		Short:   "Measure whether the storage of a directory is fast enough for etcd",
+		Long:    fsyncProbeHelp,
+		Args:    cmdutil.NoArguments,
 		Example: cmdutil.Example("fsync-probe --dir /var/lib/etcd"),
 		PreRunE: func(*cobra.Command, []string) error {
 			if o.Size = size.Value(); o.BlockSize < 1 || o.BlockSize > min(o.Size, 1<<20) || o.Duration <= 0 {
@@ -43,11 +53,12 @@ func NewFsyncProbeCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.Dir, "dir", ".", "`DIRECTORY` for the temporary file")
-	flags.Int64Var(&o.BlockSize, "block-size", 2300, "`BYTES` per write")
-	flags.Var(&size, "size", "stop after writing this `SIZE`")
-	flags.DurationVar(&o.Duration, "duration", time.Minute, "stop after this `TIME`")
-	flags.BoolVar(&o.Repeat, "repeat", false, "after --size, start again until --duration has passed, and report the slowest round")
-	flags.StringVar(&resultFile, "result-file", "", "write the result to `FILE` as JSON")
+	flags.StringVar(&o.Dir, "dir", ".", "Create the temporary file in this `DIRECTORY`.")
+	flags.Int64Var(&o.BlockSize, "block-size", 2300, "Write this many `BYTES` at a time.")
+	flags.Var(&size, "size", "Stop after writing this `SIZE`.")
+	flags.DurationVar(&o.Duration, "duration", time.Minute, "Stop after this `TIME`.")
+	flags.BoolVar(&o.Repeat, "repeat", false,
+		"Start a new round each time --size is reached, until --duration has passed. The slowest round is reported.")
+	flags.StringVar(&resultFile, "result-file", "", "Also write the result to this `FILE` as JSON.")
 	return cmd
 }

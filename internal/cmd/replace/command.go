@@ -18,28 +18,43 @@ type replaceFlags struct {
 	leftEtcd, again, yes, dryRun bool
 }
 
+const replaceHelp = `Replaces a member, which is one VM of a VirtualizedControlPlane, when it cannot
+be repaired. The command deletes the VM and its disks, so all its data is lost.
+It first lists what it will delete, and asks you to type the member's name.
+
+Before you run it, remove the member from etcd. The other members must be a
+healthy majority, so that the cluster keeps working.
+
+The controller then creates the VM again with new disks. If spec.rootDisk names
+a disk image, the VM starts from that. Otherwise give --iso to boot an
+installer, or let a tool such as Metal3 install the VM. The command waits until
+the member is healthy. If it is interrupted, run it again to resume.`
+
 // NewCommand returns the command replace.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f replaceFlags
 	cmd := &cobra.Command{
 		Use:   "replace MEMBER",
-		Short: "Destroy a control plane member's VM and disks, and install it again",
-		Long: "Deletes the disks and the VM of one member of a VirtualizedControlPlane. Its data is lost. The controller creates it again with\n" +
-			"new disks. The command starts it from the image in rootDisk, boots it from --iso, or lets an installer such as Metal3 provision it.\n" +
-			"It then waits until the member is healthy.\n\n" +
-			"The other members must hold quorum, and this one must have been removed from etcd. After an interruption, run the command again.",
-		Example:           cmdutil.Example("replace prod-1 -n cp1 --iso ./node.iso"),
+		Short: "Destroy one VM of a control plane with its disks, and install it again",
+		Long:  replaceHelp,
+		Example: cmdutil.Example(
+			"# See what would be deleted",
+			"replace prod-1 -n cp1 --iso ./node.iso --dry-run",
+			"# Replace the member, and boot the new VM from an installer's ISO",
+			"replace prod-1 -n cp1 --iso ./node.iso",
+		),
 		Args:              f.validate,
 		ValidArgsFunction: cmdutil.OnlyFirst(factory.CompleteNames(cmdutil.VMType, cmdutil.Members)),
 	}
 	flags := cmd.Flags()
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
-	flags.BoolVar(&f.yes, "yes", false, "delete the disks without asking")
-	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "confirm that you have removed the member from etcd")
-	flags.BoolVar(&f.again, "again", false, "replace a member that has been replaced before, or whose replacement has failed")
-	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "only run the checks, and print what would be deleted")
+	flags.BoolVar(&f.yes, "yes", false, "Delete the VM and its disks without asking for the member's name.")
+	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "Confirm that you have removed the member from etcd.")
+	flags.BoolVar(&f.again, "again", false,
+		"Replace the member although it has been replaced before, or start over after a replacement has failed.")
+	cmdutil.AddDryRunFlag(cmd, &f.dryRun, "Run the checks and print what would be deleted, but change nothing.")
 	f.installer = vm.NewInstaller(factory, cmd)
-	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "`TIME` to wait for the new member to be healthy")
+	flags.DurationVar(&f.timeout, "timeout", 2*time.Hour, "Wait at most this `TIME` for the new member to be healthy.")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: func() bool { return !f.dryRun }, Run: func(ctx context.Context, c *cmdutil.Connection, args []string) error {
 		return f.run(ctx, cmd, c, args[0])
 	}})

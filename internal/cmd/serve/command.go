@@ -40,14 +40,30 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	})
 }
 
+const serveHelp = `Runs the server. It answers Redfish requests as the BMC (baseboard management
+controller) of a physical machine would, and carries them out on KubeVirt VMs. It
+also serves the web UI. A configuration file says which VMs it exposes and who
+may log in.
+
+To try it without a cluster, add --simulate. The server then uses a built-in
+simulation of KubeVirt with sample VMs, and prints a password and commands to
+try. On a terminal, it then logs only warnings and errors, unless you set
+$LOG_LEVEL.`
+
 func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Command {
 	var o serveOptions
 	var complete func() error
 	cmd := &cobra.Command{
-		Use:     "serve",
-		Short:   "Serve virtual machines over Redfish (the default)",
-		Example: cmdutil.Example("serve --simulate", "serve --config config.yaml --context hosting -n kubevirt-redfish"),
-		Args:    rejectArguments,
+		Use:   "serve",
+		Short: "Run the server, which gives VMs a Redfish BMC (the default)",
+		Long:  serveHelp,
+		Example: cmdutil.Example(
+			"# Try the server on simulated VMs",
+			"serve --simulate",
+			"# Serve the VMs of a real cluster from your own machine",
+			"serve --config config.yaml --context hosting -n kubevirt-redfish",
+		),
+		Args: rejectArguments,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			o.Simulate = cmd.Flags().Changed("simulate")
 			if o.Fleet == sampleFleet {
@@ -70,15 +86,25 @@ func newServeCommand(run func(*cobra.Command, serveOptions) error) *cobra.Comman
 	}
 	flags := cmd.Flags()
 	complete = addSimulatorFlags(flags, &o.simulatorOptions)
-	flags.StringVar(&o.Config, "config", "", "configuration `FILE` (default: $CONFIG_PATH, config.yaml, config/config.yaml, /etc/kubevirt-redfish/config.yaml)")
+	flags.StringVar(&o.Config, "config", "",
+		"Read the configuration from this `FILE`. "+
+			"By default, the server tries $CONFIG_PATH, config.yaml, config/config.yaml and /etc/kubevirt-redfish/config.yaml.")
 	cmdutil.AddKubeconfigFlags(cmd, &o.Cluster)
-	flags.StringVarP(&o.Namespace, "namespace", "n", "", "`NAMESPACE` that stores sessions, accounts, the certificate and BMC credentials (default: the pod's, else none)")
-	flags.StringVar(&o.Listen, "listen", "", "`ADDRESS` of the Redfish service, host:port (overrides the configuration)")
-	flags.StringVar(&o.MetricsListen, "metrics-listen", "", "`ADDRESS` of metrics and health, host:port (overrides the configuration)")
-	flags.StringVar(&o.Fleet, "simulate", "", "serve simulated VMs from `FILE`, or the samples")
+	flags.StringVarP(&o.Namespace, "namespace", "n", "",
+		"Store sessions, accounts, the certificate and BMC credentials in this `NAMESPACE`. The default is the pod's namespace. "+
+			"Outside a pod, there is no default.")
+	flags.StringVar(&o.Listen, "listen", "", "Serve Redfish at this `ADDRESS`, given as host:port. This overrides the configuration file.")
+	flags.StringVar(&o.MetricsListen, "metrics-listen", "",
+		"Serve metrics and health checks at this `ADDRESS`, given as host:port. This overrides the configuration file.")
+	flags.StringVar(&o.Fleet, "simulate", "",
+		"Serve simulated VMs instead of those of a cluster. To replace the sample VMs, give a `FILE` of manifests after an equals sign.")
 	flags.Lookup("simulate").NoOptDefVal = sampleFleet
-	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "", "`FILE` with the admin password, for --simulate without a configuration file (default: generated)")
-	flags.StringVar(&o.AdminPasswordSecret, "admin-password-secret", "", "`NAME` of the Secret that is mounted as the password file of the user admin; if its key password is empty, one is generated")
+	flags.StringVar(&o.AdminPasswordFile, "admin-password-file", "",
+		"Read the password of the user admin from this `FILE`, instead of generating one. "+
+			"This applies to --simulate without a configuration file.")
+	flags.StringVar(&o.AdminPasswordSecret, "admin-password-secret", "",
+		"Generate a password for the user admin in the Secret with this `NAME`, if its key password is empty. "+
+			"The Secret must be mounted as the password file of that user.")
 	return cmd
 }
 

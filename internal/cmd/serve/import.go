@@ -37,7 +37,7 @@ func newImportCommand(run func(cmd *cobra.Command, to, messageFile string) error
 	var to, messageFile string
 	cmd := &cobra.Command{
 		Use:    "import",
-		Short:  "Write an image to a volume (run by importer pods)",
+		Short:  "Download an ISO to a volume (run by importer pods)",
 		Hidden: true,
 		Args:   cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -50,8 +50,8 @@ func newImportCommand(run func(cmd *cobra.Command, to, messageFile string) error
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&to, "to", "", "block device or `FILE` that the image is written to")
-	cmd.Flags().StringVar(&messageFile, "message-to", "", "`FILE` for the failure reason")
+	cmd.Flags().StringVar(&to, "to", "", "Write the ISO to this block device or `FILE`.")
+	cmd.Flags().StringVar(&messageFile, "message-to", "", "Write the reason for a failure to this `FILE`.")
 	return cmd
 }
 

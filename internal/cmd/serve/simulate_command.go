@@ -39,11 +39,13 @@ type simulatorOptions struct {
 // addSimulatorFlags registers the flags of o. Call complete after parsing.
 func addSimulatorFlags(flags *pflag.FlagSet, o *simulatorOptions) (complete func() error) {
 	var gates map[string]string
-	flags.StringVar(&o.KubeVirt, "kubevirt", "", "KubeVirt `RELEASE` to simulate: 1.9, 1.8 or 1.7 (default: 1.9)")
-	flags.StringVar(&o.CDI, "cdi", "", "CDI `RELEASE` to simulate: 1.66, 1.65 or 1.64 (default: 1.66)")
-	flags.StringToStringVar(&gates, "gates", nil, "simulated KubeVirt feature `GATES`, such as RebootPolicy=false,DeclarativeHotplugVolumes=true")
-	flags.StringArrayVar(&o.Faults, "fault", nil, "`FAULT` to inject into the simulated API; repeatable (see kubevirt-redfish simulate --help)")
-	flags.StringVar(&o.KubeconfigOut, "kubeconfig-out", "", "`FILE` to write a kubeconfig of the simulated API to")
+	flags.StringVar(&o.KubeVirt, "kubevirt", "", "Simulate this `RELEASE` of KubeVirt: 1.9, 1.8 or 1.7. The default is 1.9.")
+	flags.StringVar(&o.CDI, "cdi", "", "Simulate this `RELEASE` of CDI: 1.66, 1.65 or 1.64. The default is 1.66.")
+	flags.StringToStringVar(&gates, "gates", nil,
+		"Set these feature `GATES` of the simulated KubeVirt, such as RebootPolicy=false,DeclarativeHotplugVolumes=true.")
+	flags.StringArrayVar(&o.Faults, "fault", nil,
+		"Inject this `FAULT` into the simulated API. You can repeat the flag. The help of the command simulate explains the syntax.")
+	flags.StringVar(&o.KubeconfigOut, "kubeconfig-out", "", "Write a kubeconfig for the simulated cluster to this `FILE`.")
 	return func() error {
 		for name, value := range gates {
 			on, err := strconv.ParseBool(value)
@@ -66,16 +68,27 @@ func NewSimulateCommand(factory cmdutil.Factory) *cobra.Command {
 	})
 }
 
+const simulateHelp = `Runs a simulated Kubernetes API that behaves like a cluster with KubeVirt and
+CDI, the Containerized Data Importer. Use it to test kubectl commands, other
+clients or a server configuration. To run it together with the Redfish server,
+use serve --simulate instead.
+
+To test how a client copes with failures, you can inject faults into the API.
+Give them with --fault, or POST them to /faults, one per line, while the
+simulator runs. GET lists the faults there, and DELETE removes them.`
+
 func newSimulateCommand(run func(*cobra.Command, simulateOptions) error) *cobra.Command {
 	var o simulateOptions
 	var complete func() error
 	cmd := &cobra.Command{
 		Use:   "simulate",
-		Short: "Run only the KubeVirt simulator, for kubectl and other clients",
-		Long: "Runs only the KubeVirt simulator, for kubectl and other clients.\n\n" +
-			"Inject API faults with --fault, or at runtime with POST (one fault per line), GET and DELETE on /faults;\n" + sim.FaultHelp,
-		Example: cmdutil.Example("simulate --vms 100 --kubeconfig-out kubeconfig"),
-		Args:    cmdutil.NoArguments,
+		Short: "Run a simulated KubeVirt cluster, without the Redfish server",
+		Long:  simulateHelp + "\n\n" + sim.FaultHelp,
+		Example: cmdutil.Example(
+			"# Simulate 100 VMs, and write a kubeconfig for kubectl",
+			"simulate --vms 100 --kubeconfig-out kubeconfig",
+		),
+		Args: cmdutil.NoArguments,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			hasCount := cmd.Flags().Changed("vms")
 			switch {
@@ -94,12 +107,12 @@ func newSimulateCommand(run func(*cobra.Command, simulateOptions) error) *cobra.
 	}
 	flags := cmd.Flags()
 	complete = addSimulatorFlags(flags, &o.simulatorOptions)
-	flags.StringVar(&o.Listen, "listen", "127.0.0.1:6443", "`ADDRESS` of the API, host:port")
-	flags.StringVar(&o.Fleet, "fleet", "", "`FILE` of VM manifests (default: a sample of three)")
-	flags.IntVar(&o.VMs, "vms", 0, "generate `N` VMs instead of reading a fleet")
-	flags.StringVar(&o.TLSCert, "tls-cert", "", "PEM `FILE` of the serving certificate (default: generated)")
-	flags.StringVar(&o.TLSKey, "tls-key", "", "PEM `FILE` of the private key")
-	flags.StringVar(&o.TLSCA, "tls-ca", "", "PEM `FILE` of the CA for clients (default: --tls-cert)")
-	flags.StringVar(&o.TokenFile, "token-file", "", "`FILE` with the bearer token for clients (default: generated)")
+	flags.StringVar(&o.Listen, "listen", "127.0.0.1:6443", "Serve the simulated API at this `ADDRESS`, given as host:port.")
+	flags.StringVar(&o.Fleet, "fleet", "", "Simulate the VMs in this `FILE` of manifests, instead of the three sample VMs.")
+	flags.IntVar(&o.VMs, "vms", 0, "Generate `N` VMs, instead of using the samples or --fleet.")
+	flags.StringVar(&o.TLSCert, "tls-cert", "", "Serve the certificate in this PEM `FILE`. By default, one is generated.")
+	flags.StringVar(&o.TLSKey, "tls-key", "", "Read the private key of --tls-cert from this PEM `FILE`.")
+	flags.StringVar(&o.TLSCA, "tls-ca", "", "Have clients trust the CA in this PEM `FILE`. The default is --tls-cert.")
+	flags.StringVar(&o.TokenFile, "token-file", "", "Require the bearer token in this `FILE` from clients. By default, one is generated.")
 	return cmd
 }

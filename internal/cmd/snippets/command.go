@@ -27,24 +27,39 @@ type snippetFlags struct {
 	passwordFile, caFile, pullSecretFile, sshKeyFile string
 }
 
+const snippetsHelp = `Prints the YAML that tells an installer about your VMs, such as their MAC
+addresses, BMC addresses and boot mode. The output includes BMC passwords, so
+keep it secret. The command changes nothing in the cluster.
+
+Give the NAME of a VirtualizedControlPlane to include its VMs, which are called
+members. Give --selector to include worker VMs. You can give both.
+
+The first argument names the installer that will read the output:
+  abi            OpenShift's Agent-based Installer
+  ipi            OpenShift's installer for installer-provisioned infrastructure
+  ztp            an OpenShift hub cluster, for zero-touch provisioning
+  baremetalhost  Metal3
+  capm3          Cluster API's Metal3 provider, as with Kamaji or k0smotron
+  hosted         HyperShift's Agent provider
+
+For capm3 and hosted, the command leaves out VMs whose disks may contain data.
+You can therefore run it again to add new workers to a pool.`
+
 // NewCommand returns the command snippets.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	var f snippetFlags
 	cmd := &cobra.Command{
 		Use:   "snippets " + strings.Join(text.Strings(Kinds()), "|") + " [NAME] [--selector LABELS]",
-		Short: "Print installer configuration for a control plane's members and for worker VMs",
-		Long: "Prints the members of the VirtualizedControlPlane NAME, the worker VMs that match --selector, or both, as installer YAML, " +
-			"including BMC passwords. It changes nothing in the cluster.\n\n" +
-			"The first argument says who reads the output:\n" +
-			"  abi            OpenShift's Agent-based Installer\n" +
-			"  ipi            OpenShift's installer for installer-provisioned infrastructure\n" +
-			"  ztp            an OpenShift hub cluster, for zero-touch provisioning\n" +
-			"  baremetalhost  Metal3\n" +
-			"  capm3          Cluster API's Metal3 provider, as with Kamaji or k0smotron\n" +
-			"  hosted         HyperShift's Agent provider\n\n" +
-			"capm3 and hosted leave out VMs whose disks may contain data, so you can run them again to add workers to a pool.",
-		Example: cmdutil.Example("snippets abi prod -n cp1 --dir prod --pull-secret pull-secret.json --ssh-key id_ed25519.pub",
-			"snippets ztp prod -n cp1 --secrets-only", "snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com --infraenv workers --target-namespace agents --dir agents"),
+		Short: "Print the configuration that an installer needs for your VMs",
+		Long:  snippetsHelp,
+		Example: cmdutil.Example(
+			"# Write the files for the Agent-based Installer to the directory prod",
+			"snippets abi prod -n cp1 --dir prod --pull-secret pull-secret.json --ssh-key id_ed25519.pub",
+			"# Print only the BMC Secrets, after a password has changed",
+			"snippets ztp prod -n cp1 --secrets-only",
+			"# Write the files that offer worker VMs to HyperShift",
+			"snippets hosted -n workers -l role=worker --bmc-url https://redfish.example.com --infraenv workers --target-namespace agents --dir agents",
+		),
 		ValidArgsFunction: cmdutil.ByPosition(cmdutil.Words(text.Strings(Kinds())...),
 			factory.CompleteNames(cmdutil.ControlPlaneType, cmdutil.ControlPlanes), cobra.NoFileCompletions),
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -77,20 +92,34 @@ func (f *snippetFlags) addTo(cmd *cobra.Command) {
 	f.memberFlags.addTo(cmd)
 	cmdutil.AddServerNamespaceFlag(cmd, &f.serverNamespace)
 	flags := cmd.Flags()
-	flags.StringVarP(&f.selector, "selector", "l", "", "`LABELS` of exposed VMs to print as workers, such as role=worker")
-	flags.StringVar(&f.dir, "dir", "", "write the installer's files to this `DIRECTORY` instead of printing them; edits and BareMetalHosts are never replaced")
-	flags.StringVar(&f.pullSecretFile, "pull-secret", "", "`FILE` with the new cluster's pull secret, for abi, ipi and ztp")
-	flags.StringVar(&f.sshKeyFile, "ssh-key", "", "`FILE` with SSH public keys for the new cluster's nodes, for abi, ipi and ztp")
-	flags.StringVar(&f.ImageSet, "image-set", "", "`NAME` of the hub's ClusterImageSet, for ztp")
-	flags.BoolVar(&f.SecretsOnly, "secrets-only", false, "print only the BMC Secrets, to apply them after a password has changed")
-	flags.StringVar(&f.username, "username", "", "BMC user `NAME` for workers without their own credentials")
-	flags.StringVar(&f.passwordFile, "password-file", "", "`FILE` with the password of --username")
+	flags.StringVarP(&f.selector, "selector", "l", "",
+		"Include the VMs that have these `LABELS`, such as role=worker, as workers. The server must expose them.")
+	flags.StringVar(&f.dir, "dir", "",
+		"Write the installer's files to this `DIRECTORY` instead of printing them. "+
+			"Files that you have edited, and BareMetalHosts written earlier, are never replaced.")
+	flags.StringVar(&f.pullSecretFile, "pull-secret", "",
+		"Read the new cluster's pull secret from this `FILE`. This applies to abi, ipi and ztp.")
+	flags.StringVar(&f.sshKeyFile, "ssh-key", "",
+		"Read the SSH public keys for the new cluster's nodes from this `FILE`. This applies to abi, ipi and ztp.")
+	flags.StringVar(&f.ImageSet, "image-set", "", "Install the release in the hub's ClusterImageSet with this `NAME`. This applies to ztp.")
+	flags.BoolVar(&f.SecretsOnly, "secrets-only", false,
+		"Print only the Secrets with the BMC passwords, so that you can apply them after a password has changed.")
+	flags.StringVar(&f.username, "username", "",
+		"Have the installer log in as the user with this `NAME` for workers that have no BMC password of their own.")
+	flags.StringVar(&f.passwordFile, "password-file", "", "Read the password of --username from this `FILE`.")
 	flags.StringVar(&f.TargetNamespace, "target-namespace", "",
-		"`NAMESPACE` of the printed objects (default: the target cluster's name; for workers alone their namespace; "+machineAPINamespace+" for abi and ipi)")
-	flags.StringVar(&f.InfraEnv, "infraenv", "", "`NAME` of the InfraEnv, for hosted (default: the target cluster's name; for workers alone their namespace)")
-	flags.StringVar(&f.caFile, "ca-file", "", "PEM `FILE` of CAs with which the installer verifies the BMC's certificate (default: the server's, if self-signed)")
-	flags.BoolVar(&f.Insecure, "insecure", false, "tell the installer not to verify the BMC's certificate")
-	flags.BoolVar(&f.Reinstall, "reinstall", false, "let the installer overwrite disks that may contain data, such as those of a used VM or on a separately created PVC")
+		"Put the printed objects into this `NAMESPACE`. For abi and ipi, the default is "+machineAPINamespace+". "+
+			"Otherwise it is the new cluster's name, or the workers' namespace if you name no control plane.")
+	flags.StringVar(&f.InfraEnv, "infraenv", "",
+		"Register the VMs with the InfraEnv of this `NAME`. This applies to hosted. "+
+			"The default is the new cluster's name, or the workers' namespace if you name no control plane.")
+	flags.StringVar(&f.caFile, "ca-file", "",
+		"Have the installer verify the server's certificate with the CAs in this PEM `FILE`. "+
+			"The default is the certificate itself, if it is self-signed.")
+	flags.BoolVar(&f.Insecure, "insecure", false, "Tell the installer not to verify the server's certificate.")
+	flags.BoolVar(&f.Reinstall, "reinstall", false,
+		"Let the installer overwrite disks that may contain data, such as those of a VM that has run before, or a PVC that was "+
+			"created separately.")
 }
 
 func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, finder *bmcaccess.Finder) error {

@@ -27,7 +27,9 @@ type memberFlags struct {
 func (f *memberFlags) addTo(cmd *cobra.Command) {
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
 	members.AddFlag(cmd, &f.members)
-	cmd.Flags().StringVar(&f.bmcURL, "bmc-url", "", "`URL` of the Redfish service, https://HOST:PORT (default: from the control plane's status)")
+	cmd.Flags().StringVar(&f.bmcURL, "bmc-url", "",
+		"Have the installer reach the server at this `URL`, such as https://redfish.example.com. "+
+			"The default comes from the control plane's status.")
 }
 
 func (f *memberFlags) validate(cmd *cobra.Command) (err error) {

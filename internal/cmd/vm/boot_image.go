@@ -42,10 +42,14 @@ type imageFlags struct {
 
 func (f *imageFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.iso, "iso", "", "`URL|FILE` of the image: the hosting cluster downloads a URL, and a local file is uploaded through CDI")
+	flags.StringVar(&f.iso, "iso", "",
+		"Boot the ISO at this `URL|FILE`. The cluster downloads a URL itself. "+
+			"A local file is uploaded through CDI, the Containerized Data Importer.")
 	f.source.addTo(cmd)
-	flags.StringVar(&f.proxyURL, "uploadproxy-url", "", "`URL` of CDI's upload proxy (default: from CDIConfig, or else a forwarded port)")
-	flags.StringVar(&f.proxyCAFile, "uploadproxy-ca-file", "", "PEM `FILE` of further CAs for the upload proxy's certificate")
+	flags.StringVar(&f.proxyURL, "uploadproxy-url", "",
+		"Upload a local ISO to CDI's upload proxy at this `URL`. "+
+			"By default, the command takes the address from the CDIConfig, or forwards a port.")
+	flags.StringVar(&f.proxyCAFile, "uploadproxy-ca-file", "", "Also trust the CAs in this PEM `FILE` for the upload proxy's certificate.")
 }
 
 func (f *imageFlags) isURL() bool { return strings.Contains(f.iso, "://") }

@@ -30,9 +30,11 @@ type sourceFlags struct {
 
 func (f *sourceFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.UserName, "iso-username", "", "`NAME` of the user at the image's server")
-	flags.StringVar(&f.passwordFile, "iso-password-file", "", "`FILE` with that user's password (default: $"+sourcePasswordVariable+", or a prompt)")
-	flags.BoolVar(&f.insecure, "iso-insecure", false, "do not verify the certificate of the image's server (default: as the BMC is configured)")
+	flags.StringVar(&f.UserName, "iso-username", "", "Log in to the ISO's web server as the user with this `NAME`.")
+	flags.StringVar(&f.passwordFile, "iso-password-file", "",
+		"Read the password of --iso-username from this `FILE`. By default, it comes from $"+sourcePasswordVariable+" or a prompt.")
+	flags.BoolVar(&f.insecure, "iso-insecure", false,
+		"Do not verify the certificate of the ISO's web server. By default, the configuration of kubevirt-redfish decides.")
 }
 
 // load checks the flags and reads the password, unless that must be asked for.

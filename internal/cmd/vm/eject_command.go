@@ -10,21 +10,34 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
+const ejectHelp = `Ejects the ISO from each VM's virtual CD drive, which frees the volume that
+holds it. A boot from the ISO that has not started yet is cancelled. If the VM
+has a boot override for the CD, which is a setting that makes it boot the CD
+before its disks, that is cleared too.
+
+An installer may fail if it loses its ISO. So if a VM may still be installing,
+the command asks whether to continue. Without a terminal, it refuses unless you
+name the risk in --accept-risk.`
+
 // NewEjectCommand returns the command eject.
 func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	f := targetFlags{factory: factory}
 	var force, clearAny bool
 	cmd := &cobra.Command{
 		Use:   "eject NAME|vm/NAME...",
-		Short: "Eject the image from VMs or a control plane",
-		Long: "Uses Redfish to eject the image from each VM, which frees its volume. It also cancels a boot that has not\n" +
-			"started yet, and clears a boot override for the CD.\n\n" + selectionHelp,
-		Example: cmdutil.Example("eject vm/vm-1 -n cp1", "eject prod -n cp1"),
-		Args:    f.validate,
+		Short: "Eject the ISO from VMs",
+		Long:  ejectHelp + "\n\n" + selectionHelp,
+		Example: cmdutil.Example(
+			"# Eject the ISO from one VM",
+			"eject vm/vm-1 -n cp1",
+			"# Eject it from all members of the control plane prod",
+			"eject vcp/prod -n cp1",
+		),
+		Args: f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
 	addOlderFlag(cmd, &force, "force", risk.InstallerNeedsImage)
-	cmd.Flags().BoolVar(&clearAny, "clear-override", false, "also clear a boot override for the network or a disk")
+	cmd.Flags().BoolVar(&clearAny, "clear-override", false, "Also clear a boot override that selects the network or a disk.")
 	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
 		return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: f.accepted.with(risk.InstallerNeedsImage, force), ask: f.ask}, clearAny)
 	})

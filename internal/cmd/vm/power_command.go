@@ -35,25 +35,45 @@ type powerFlags struct {
 	output     cmdutil.Format
 }
 
+const powerHelp = `Shows whether VMs are on, or powers them on, powers them off or restarts them.
+The command acts on all selected VMs at once, and waits for the result. To
+restart a control plane's VMs one at a time, use rolling-restart instead.
+
+The actions off and restart ask the guest to shut down. If it has not done so by
+the end of the VM's grace period, KubeVirt cuts the power, and the command warns
+you.
+
+A control plane works only while a majority of its VMs, the quorum, is up. If
+the action would break quorum, or could destroy the data on a disk, the command
+lists the risks and asks whether to continue. Without a terminal, it refuses
+unless you name the risks in --accept-risk.`
+
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	f := powerFlags{targetFlags: targetFlags{factory: factory}}
 	cmd := &cobra.Command{
 		Use:   "power status|on|off|restart NAME|vm/NAME...",
-		Short: "Show or change the power state of VMs or a control plane",
-		Long: "Uses Redfish to power the VMs, all at once, and waits for the result.\n" +
-			"It asks first if that would break quorum, or delete or overwrite a disk. Without a terminal, it refuses (see --accept-risk).\n" +
-			"KubeVirt cuts the power of a guest that has not shut down within its grace period. The command then warns.\n" +
-			"To restart members one at a time, use " + cmdutil.Program + " rolling-restart.\n\n" + selectionHelp,
-		Example: cmdutil.Example("power on vm/vm-1 -n cp1", "power restart -l role=worker -n cp1 --all",
-			"power status prod -n cp1", "power off prod -n cp1 --member prod-2 --force"),
+		Short: "Show the power state of VMs, or start, stop or restart them",
+		Long:  powerHelp + "\n\n" + selectionHelp,
+		Example: cmdutil.Example(
+			"# Show the power state of the members of the control plane prod",
+			"power status vcp/prod -n cp1",
+			"# Start one VM",
+			"power on vm/vm-1 -n cp1",
+			"# Restart all workers at once",
+			"power restart -l role=worker -n cp1 --all",
+			"# Cut the power of one member",
+			"power off vcp/prod -n cp1 --member prod-2 --force",
+		),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
 		Args:       f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
-	cmd.Flags().BoolVar(&f.all, "all", false, "confirm off or restart of several VMs that match --selector, or of one whole control plane, which then loses quorum")
-	cmd.Flags().BoolVar(&f.force, "force", false, "do not wait for the guest to shut down")
+	cmd.Flags().BoolVar(&f.all, "all", false,
+		"Confirm that you mean to stop or restart all VMs that match --selector, or a whole control plane. "+
+			"A whole control plane then loses quorum.")
+	cmd.Flags().BoolVar(&f.force, "force", false, "Cut the power at once, without asking the guest to shut down.")
 	addOlderFlag(cmd, &f.reinstall, "reinstall", risk.DataOverwritten)
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {

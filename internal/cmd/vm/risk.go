@@ -19,7 +19,8 @@ import (
 type consent []string
 
 func (c *consent) addTo(cmd *cobra.Command) {
-	cmd.Flags().StringSliceVar((*[]string)(c), "accept-risk", nil, "`IDS` of risks to go ahead despite, as a refusal names them")
+	cmd.Flags().StringSliceVar((*[]string)(c), "accept-risk", nil,
+		"Accept the risks with these `IDS` without a question. A refusal names the IDs that you need. Separate several with commas.")
 }
 
 // with returns a copy that also accepts the risk, if the flag that stands for it is set.

@@ -15,9 +15,12 @@ import (
 )
 
 // selectionHelp ends the description of each command with [targetFlags].
-const selectionHelp = "NAME stands for the members of a VirtualizedControlPlane, or else for a VM. NAMESPACE/NAME and system IDs work too.\n" +
-	"In scripts, write vm/NAME or vcp/NAME.\n" +
-	cmdutil.BMCHelp
+const selectionHelp = `Name a VM as vm/NAME, or select VMs by their labels with --selector. To select
+all VMs of a control plane, which are called its members, name its
+VirtualizedControlPlane as vcp/NAME. A NAME without a prefix means the control
+plane if there is one, and otherwise the VM, so use the prefix in scripts.
+
+` + cmdutil.BMCHelp
 
 // targetFlags holds the flags of the commands that send Redfish requests to VMs.
 type targetFlags struct {
@@ -36,12 +39,12 @@ type targetFlags struct {
 }
 
 func (f *targetFlags) addTo(cmd *cobra.Command, timeout time.Duration) {
-	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the control plane or the VMs (default: from the kubeconfig context)")
+	cmdutil.AddNamespaceFlag(cmd, "Look for the VMs or the control plane in this `NAMESPACE`. The default comes from the kubeconfig context.")
 	members.AddFlag(cmd, &f.members)
 	cmdutil.AddSelectorFlag(cmd)
 	f.bmc.AddTo(cmd)
 	f.accepted.addTo(cmd)
-	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "`TIME` to wait for all VMs")
+	cmd.Flags().DurationVar(&f.timeout, "timeout", timeout, "Wait at most this `TIME` for all VMs.")
 	cmd.ValidArgsFunction = f.bmc.CompleteVMs(f.factory, cmdutil.ControlPlanes)
 }
 

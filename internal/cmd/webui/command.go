@@ -31,23 +31,37 @@ type uiFlags struct {
 	noBrowser bool
 }
 
+const uiHelp = `Opens the web UI, where you can power VMs, boot ISOs and use consoles. If you
+name a VM, the UI opens on that VM's page.
+
+The command forwards a local port to the server, and opens a link in $BROWSER or
+your default browser. The link logs you in, so it works only once and only for
+two minutes. Leave the command running while you use the UI, and press Ctrl-C to
+log out.`
+
 // NewCommand returns the command ui.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	f := uiFlags{factory: factory}
 	cmd := &cobra.Command{
 		Use:   "ui [vm/NAME]",
-		Short: "Open the web UI, logged in",
-		Long: "Forwards a local port to the web UI, and opens it in $BROWSER or the default browser. Ctrl-C logs out.\n" +
-			"The link logs in once, within two minutes.\n\n" + cmdutil.BMCHelp,
-		Example:           cmdutil.Example("ui", "ui vm/vm-1 -n cp1", "ui --no-browser --port 9000"),
+		Short: "Open the web UI in your browser, already logged in",
+		Long:  uiHelp + "\n\n" + cmdutil.BMCHelp,
+		Example: cmdutil.Example(
+			"# Open the web UI",
+			"ui",
+			"# Open the page of one VM",
+			"ui vm/vm-1 -n cp1",
+			"# Print the link instead of opening it",
+			"ui --no-browser --port 9000",
+		),
 		SuggestFor:        []string{"vnc", "web", "dashboard", "open"},
 		Args:              f.validate,
 		ValidArgsFunction: cmdutil.OnlyFirst(f.bmc.CompleteVMs(factory)),
 	}
-	cmdutil.AddNamespaceFlag(cmd, "`NAMESPACE` of the VM (default: from the kubeconfig context)")
+	cmdutil.AddNamespaceFlag(cmd, "Look for the VM in this `NAMESPACE`. The default comes from the kubeconfig context.")
 	f.bmc.AddTo(cmd)
-	cmd.Flags().Uint16Var(&f.port, "port", 0, "`PORT` to listen on at 127.0.0.1 (default: any free one)")
-	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "only print the link")
+	cmd.Flags().Uint16Var(&f.port, "port", 0, "Listen on this `PORT` of 127.0.0.1. The default is any free port.")
+	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "Print the link, but do not open a browser.")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
 	}})

@@ -34,10 +34,11 @@ type Flags struct {
 
 // AddTo registers --kubeconfig, --context, --as and --as-group.
 func (f *Flags) AddTo(flags *pflag.FlagSet) {
-	flags.StringVar(&f.Path, "kubeconfig", "", "kubeconfig `FILE` (default: in-cluster, else $KUBECONFIG, ~/.kube/config)")
-	flags.StringVar(&f.Context, "context", "", "`NAME` of the kubeconfig context (default: the current one)")
-	flags.StringVar(&f.User, "as", "", "`USER` to impersonate")
-	flags.StringArrayVar(&f.Groups, "as-group", nil, "`GROUP` to impersonate; repeatable")
+	flags.StringVar(&f.Path, "kubeconfig", "",
+		"Use this kubeconfig `FILE`. The default is the service account in a pod, and $KUBECONFIG or ~/.kube/config elsewhere.")
+	flags.StringVar(&f.Context, "context", "", "Use the kubeconfig context with this `NAME` instead of the current one.")
+	flags.StringVar(&f.User, "as", "", "Impersonate this Kubernetes `USER`.")
+	flags.StringArrayVar(&f.Groups, "as-group", nil, "Impersonate this Kubernetes `GROUP`. You can repeat the flag.")
 }
 
 // loader reads the kubeconfig by kubectl's rules.

@@ -47,7 +47,7 @@ func (s Selection) Includes(name string) bool {
 
 // AddFlag adds --member.
 func AddFlag(cmd *cobra.Command, names *[]string) {
-	cmd.Flags().StringSliceVar(names, "member", nil, "`NAMES` of the member VMs (default: all)")
+	cmd.Flags().StringSliceVar(names, "member", nil, "Select only the control plane's members with these `NAMES`. The default is all members.")
 }
 
 // ValidateFlag rejects an empty --member, so that an unset shell variable does not select all members.
