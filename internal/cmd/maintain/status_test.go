@@ -258,3 +258,15 @@ func TestStatusAsksToConnectAgainIfPermissionsAreMissing(t *testing.T) {
 	c.PrintReport(r)
 	require.Regexp(t, "warning: cp1/prod: etcd is not verified: .*run `kubevirt-redfish connect` again", out.String())
 }
+
+func TestControlPlaneThatIsOffAllowsADrain(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Instances, o.Launchers = nil, nil
+	c, _ := newRestartRunner(o)
+	create(t, c, fixture.Host(0))
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	require.Zero(t, r.ControlPlanes[0].HealthyMembers)
+	require.True(t, *r.ControlPlanes[0].DisruptionAllowed, "it is the decision of the guard, which needs no healthy member")
+	require.True(t, r.Nodes[0].SafeToDrain)
+}
