@@ -162,7 +162,7 @@ func TestRefusalOfAnEjectNamesThePendingBoot(t *testing.T) {
 	f, _ := startInstallation(t, "1.9")
 	defer f.images.blockDownload("/slow.iso")()
 	f.boot(t, "/slow.iso", redfish.ResetForceRestart)
-	require.Contains(t, fmt.Sprint(f.node0(t).Describe().KubeVirt.Report.Risks), "The boot of an image is pending")
+	require.Contains(t, fmt.Sprint(f.node0(t).Describe().KubeVirt.Report.Risks), "A boot from an ISO is pending")
 }
 
 func TestSpentImageBootsWhenItIsSelected(t *testing.T) {

@@ -49,7 +49,7 @@ func TestOnATerminalEnterDeclinesARiskAndYesAcceptsIt(t *testing.T) {
 	for _, c := range []struct {
 		answer, want string
 		code         int
-	}{{"\n", "nothing was changed", cmdutil.ExitFailure}, {"y\n", "node-1: started from the ISO", cmdutil.ExitOK}} {
+	}{{"\n", "nothing was changed", cmdutil.ExitFailure}, {"y\n", "node-1: started with the image", cmdutil.ExitOK}} {
 		keyboard, screen, exitCode := startOnTerminal(t, f, boot)
 		screen.waitFor(t, "Continue? [y/N] ")
 		_, err := io.WriteString(keyboard, c.answer)

@@ -121,7 +121,7 @@ func SecondResetRefused() Risk {
 // ArmedInstaller returns [DataOverwritten] for a system whose next start is set to boot the device.
 func ArmedInstaller(device string) Risk {
 	r := New(DataOverwritten, "The next start is set to boot from "+device+", and an installer there may overwrite data on the disks.",
-		"To boot the disk, clear the boot override and eject any image.")
+		"To boot the disk, clear the boot override and eject any ISO.")
 	r.Actions = []Action{Start, Restart}
 	return r
 }

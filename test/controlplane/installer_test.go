@@ -28,7 +28,7 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 
 	snippet := e.run(0, "snippets", "abi", "cp", "-n", e.namespace)
 	boot := []string{"boot", "cp", "-n", e.namespace, "--iso", e.iso()}
-	require.Contains(t, e.run(0, boot...), "cp-2: started from the ISO")
+	require.Contains(t, e.run(0, boot...), "cp-2: started with the image")
 	p.waitHealthy()
 	for _, m := range p.object().Status.Members {
 		password, _ := b.login(m.BMCSecretName).Password()

@@ -25,7 +25,7 @@ func (v *vm) requireBootFails(iso, text string) {
 // requireBoots runs boot, and waits for the image to show itself.
 func (v *vm) requireBoots(iso string, awaitImage func(*vm)) {
 	v.t.Helper()
-	require.Contains(v.t, v.command("boot", "--iso", iso), "started from the ISO")
+	require.Contains(v.t, v.command("boot", "--iso", iso), "started with the image")
 	awaitImage(v)
 }
 
@@ -83,7 +83,7 @@ func TestSmallDebianImagesBootOrTheUserIsToldWhyNot(t *testing.T) {
 				v := c.newVM(t, vmOptions{domain: firmwareYAML(firmware, "none")})
 				// memtest86+ can take over before SeaBIOS has ended the line of its announcement, which the log then lacks.
 				if name == "memtest86+x64.iso" && firmware == bios {
-					require.Regexp(t, "started from the ISO|could not be confirmed", v.command("boot", "--iso", server+name))
+					require.Regexp(t, "started with the image|could not be confirmed", v.command("boot", "--iso", server+name))
 					tc.awaitImage(v)
 					return
 				}

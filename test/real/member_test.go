@@ -26,7 +26,7 @@ func TestEjectWaitsUntilAMemberRunsFromItsDiskWithGatesOff(t *testing.T) {
 	await(t, "the first boot", v.installerBoot, func(r record.Installation) bool { return r.VMI != "" })
 	out, err := shell.Command(t.Context(), "kubevirt-redfish", eject...).CombinedOutput()
 	require.Error(t, err)
-	require.Contains(t, string(out), "may still need the image")
+	require.Contains(t, string(out), "may still need the ISO")
 
 	installation := await(t, "a boot from the disk", v.installerBoot, func(r record.Installation) bool { return r.Disk })
 	require.EqualValues(t, v.vmi().UID, installation.VMI)

@@ -214,7 +214,7 @@ describe('risks', { concurrency: 4 }, () => {
     const name = 'warned-page';
     await server.redfish('PATCH', uri(name), { Boot: { ...target, BootSourceOverrideEnabled: 'Once', HttpBootUri } });
     // The end of the import adds a warning, which must not coincide with the ejection.
-    await eventually(async () => assert.match(JSON.stringify((await read(name)).Status), /discards an installation/));
+    await eventually(async () => assert.match(JSON.stringify((await read(name)).Status), /is lost when the VM stops/));
 
     const { output } = await server.command(['power', 'on', 'vm/warned-command-0']);
     assert.match(output, /: On\n.*: warning: A reboot from inside the guest will leave the VM off/);

@@ -84,7 +84,7 @@ func (in *installation) checkVersions(ctx context.Context) report {
 }
 
 func (in *installation) judgeVersions(all []running, versions string) result {
-	const fix = "build the image and the command from one checkout with make push build, put the line that it prints into values.yaml, and run helm upgrade"
+	const fix = "build the image and the command from one checkout with make push build, put the tag that it prints into values.yaml, and run helm upgrade"
 	hasOtherVersion := func(r running) bool { return r.version != "" && r.version != in.own.version }
 	isOtherBuild := func(r running) bool { return r.version != "" && !r.matches(in.own) }
 	switch {

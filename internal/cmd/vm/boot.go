@@ -147,7 +147,7 @@ func (b *bootOperation) describeStart(state risk.ImageBootState) string {
 	var line string
 	switch {
 	case state == risk.ImageStarted:
-		line = "started from the ISO"
+		line = "started with the image" // Scripts match these words, because the exit code is 0 either way.
 	case b.diskFirst:
 		line = unconfirmed + "without rebootPolicy the disk comes first, and the ISO runs only if the disk does not boot"
 	default:

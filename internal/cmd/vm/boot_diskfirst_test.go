@@ -58,7 +58,7 @@ func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 func TestEjectWaitsOnlyUntilTheFirmwareHasBootedTheDisk(t *testing.T) {
 	t.Parallel()
 	s := secondAttempt(t)
-	require.Contains(t, s.run(t, "eject vm/prod-0"), "may still need the image")
+	require.Contains(t, s.run(t, "eject vm/prod-0"), "may still need the ISO")
 
 	_, vmi := s.firstMember(t)
 	installed := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"os",%q:"reboot"}}}`, guest.KeyContentOf+vmi.Spec.Domain.Devices.Disks[0].Name, guest.KeyDo)

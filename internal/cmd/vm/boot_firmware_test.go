@@ -47,7 +47,7 @@ func TestBootClaimsNothingThatTheLogHasNotShown(t *testing.T) {
 	require.Regexp(t, unconfirmed+".*\n$", newTestEnvOn(t, "", passThrough, noLogs).boot(t, "vm/prod-0"))
 
 	s := newTestEnvOn(t, "", passThrough)
-	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started from the ISO")
+	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started with the image")
 	s.isReleased.Store(true)
 	require.Contains(t, s.boot(t, "vm/prod-1"), unconfirmed)
 }

@@ -78,7 +78,7 @@ func TestBootFailsIfTheFirmwarePassesOverTheImageAndCanBeRepeated(t *testing.T) 
 			require.Contains(t, s.run(t, unbootable), failure, "while the VM is still on")
 			require.Contains(t, s.run(t, "eject vm/plain"), "plain: ejected\n")
 			require.Regexp(t, "plain: Off\n$", s.run(t, "power off vm/plain --force"))
-			require.Contains(t, s.boot(t, "vm/plain"), "plain: started from the ISO\n")
+			require.Contains(t, s.boot(t, "vm/plain"), "plain: started with the image\n")
 			require.Contains(t, s.boot(t, "vm/plain"), "use --accept-risk DataOverwritten,GuestRunning.")
 		})
 	}
@@ -122,7 +122,7 @@ func TestDryRunShowsTheRisksAndChangesNothing(t *testing.T) {
 	s.markUsed(t, 0)
 	require.Contains(t, s.boot(t, "vm/prod-0 --dry-run"), "use --accept-risk DataOverwritten")
 	for _, source := range []string{s.iso, liveFile(t)} {
-		require.Equal(t, `prod-0: warning: The disks may contain data, which the image may overwrite: the controller has no record that they are unused.
+		require.Equal(t, `prod-0: warning: The disks may contain data, which the ISO may overwrite: the controller has no record that they are unused.
 prod-0: after the installer reboots, the VM starts from its disk "root"
 no check has failed; nothing was changed (dry run)
 `, s.run(t, "boot vm/prod-0 --reinstall --dry-run --iso "+source))

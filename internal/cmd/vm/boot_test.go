@@ -22,7 +22,7 @@ func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod"), ": started"))
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
-	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-0, prod-1, prod-2: failed: The VM is not off, so booting an image restarts it. That cuts the power, without a shutdown. "+
+	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-0, prod-1, prod-2: failed: The VM is not off, so it must restart to boot the ISO. That cuts the power, without a shutdown. "+
 		"To go ahead anyway, use --accept-risk GuestRunning, or select others with --member.")
 	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
 	require.Equal(t, writes, s.writes.Load())

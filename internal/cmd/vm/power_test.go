@@ -54,12 +54,12 @@ func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.NotContains(t, s.boot(t, "prod --member prod-0,prod-1"), "error")
 	require.NotContains(t, s.run(t, "power off vm/prod-0 --force"), "error")
-	require.Regexp(t, "^prod-1: failed: An installer may still need the image.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
+	require.Regexp(t, "^prod-1: failed: An installer may still need the ISO.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
 	require.Contains(t, s.run(t, "eject vm/prod-1"), "use --accept-risk InstallerNeedsImage.")
 	require.Equal(t, 2, strings.Count(s.run(t, "power status prod"), s.iso))
 
 	out := s.run(t, "eject prod --force")
-	const accepted = "prod-1: warning: An installer may still need the image."
+	const accepted = "prod-1: warning: An installer may still need the ISO."
 	require.ElementsMatch(t, []string{accepted, "prod-0: ejected", "prod-1: ejected", "prod-2: no ISO is inserted", ""}, strings.Split(out, "\n"))
 	require.NotContains(t, s.run(t, "power status prod"), s.iso)
 }

@@ -37,7 +37,7 @@ func (t *target) assessRisks(ctx context.Context, system resource) (risks []risk
 	if mayHoldData && system.Boot.isArmed() && system.Boot.Target != redfish.BootHdd {
 		risks = append(risks, risk.ArmedInstaller("the target "+string(system.Boot.Target)))
 	}
-	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off, so booting an ISO restarts it.", "")
+	add(system.PowerState != redfish.PowerOff, risk.GuestRunning, "The VM is not off, so it must restart to boot the ISO.", "")
 	add(t.mayNeedImage(system), risk.InstallerNeedsImage, "An installer may still need the ISO.", "")
 	add(oem.LosesBootEntries, risk.BootEntriesLost, "The VM does not keep EFI boot entries.", "Set efi.persistent in the VirtualMachine.")
 	add(oem.RebootRepeatsInstaller, risk.InstallerRepeats, "The installer's reboot will start the ISO again.", "")

@@ -57,7 +57,7 @@ func TestAPlainVMIsInstalledFromAFileWithoutFlags(t *testing.T) {
 	require.Regexp(t, "(?s)uploading agent.1..iso: 100%.*plain: started", s.boot(t, "vm/plain"))
 	require.Regexp(t, `^NAME +POWER +MEDIA +BMC ADDRESS\nplain +On +upload:agent\(1\).iso +redfish-virtualmedia\+https://127.0.0.1:\d+/redfish/v1/Systems/default.plain\n$`,
 		s.run(t, "list -n default -l redfish-enabled"))
-	require.Contains(t, s.run(t, "eject vm/plain"), "may still need the image")
+	require.Contains(t, s.run(t, "eject vm/plain"), "may still need the ISO")
 	require.Contains(t, s.boot(t, "vm/plain"), "use --accept-risk DataOverwritten,GuestRunning.\n")
 
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain"}}

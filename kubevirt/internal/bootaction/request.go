@@ -107,7 +107,7 @@ func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) 
 	if err != nil || !reason.MayHoldData() {
 		return err
 	}
-	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the image may overwrite: " +
+	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the ISO may overwrite: " +
 		reason.String() + ". " + remedy.OverwriteData.Text())
 }
 

@@ -48,7 +48,7 @@ func withLogObstacles(message string, h *model.Hardware, known *model.Capabiliti
 
 func discardedInstallation(m *model.Machine) []risk.Risk {
 	if d := m.InstallationDisk(); d != nil && d.IsEphemeral() {
-		return []risk.Risk{risk.New(risk.InstallationDiscarded, "The next VMI discards an installation on "+describeDisk(d)+".", "Use a PVC.")}
+		return []risk.Risk{risk.New(risk.InstallationDiscarded, "An installation on "+describeDisk(d)+" is lost when the VM stops.", "Give the VM a PVC to install to.")}
 	}
 	return nil
 }

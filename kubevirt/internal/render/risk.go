@@ -68,7 +68,7 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 
 // overwrittenByImage is the risk of BootImage, and of the requests that set up such a boot by hand.
 func overwrittenByImage(m *model.Machine, reason record.DataReason) risk.Risk {
-	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the image may overwrite: "+reason.String()+".", "")
+	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the ISO may overwrite: "+reason.String()+".", "")
 	if armed := m.NextBootWithImage(m.Override()).ArmedInstaller; armed != nil && armed.VirtualCD {
 		r.Actions = []risk.Action{risk.BootImage, risk.Insert}
 	}
@@ -94,7 +94,7 @@ func overwrittenAtStart(m *model.Machine, reason record.DataReason) []risk.Risk 
 
 // overwrittenHostDevice needs no consent, because the device may as well be a GPU.
 func overwrittenHostDevice() risk.Risk {
-	r := risk.New(risk.DataOverwritten, "If one of the VM's hostDevices is a drive, the image may overwrite it.",
+	r := risk.New(risk.DataOverwritten, "If one of the VM's hostDevices is a drive, the ISO may overwrite it.",
 		"To protect such a drive, remove it from the VM before the installation.")
 	r.Consent = ""
 	return r
@@ -131,7 +131,7 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 // guestRisks are about what runs now.
 func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []risk.Risk) {
 	if power != redfish.PowerOff && !m.RunsOnlyFailedAttempt(in.Now) {
-		list = append(list, risk.New(risk.GuestRunning, "The VM is not off, so booting an image restarts it.", ""))
+		list = append(list, risk.New(risk.GuestRunning, "The VM is not off, so it must restart to boot the ISO.", ""))
 	}
 	if m.MayNeedImage(in.Now) {
 		list = append(list, neededImage(m))
@@ -145,9 +145,9 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 func neededImage(m *model.Machine) risk.Risk {
 	resolution := "Wait until the VM has booted from its disk."
 	if m.BootAction().IsRunning() { // whoever wants to call it off must not be told to wait
-		resolution = "The boot of an image is pending, and goes on unless you eject or cancel its task."
+		resolution = "A boot from an ISO is pending, and goes on unless you eject or cancel its task."
 	}
-	return risk.New(risk.InstallerNeedsImage, "An installer may still need the image.", resolution)
+	return risk.New(risk.InstallerNeedsImage, "An installer may still need the ISO.", resolution)
 }
 
 // imageRisks are about an installation that would begin now.
