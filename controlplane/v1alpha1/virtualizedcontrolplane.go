@@ -16,7 +16,7 @@ import (
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$')",message="the name is used in hostnames: use at most 40 lowercase letters, digits and dashes"
 // +kubebuilder:printcolumn:name=Replicas,type=integer,JSONPath=`.spec.replicas`
 // +kubebuilder:printcolumn:name=Healthy,type=integer,JSONPath=`.status.healthyMembers`
-// +kubebuilder:printcolumn:name=Disruptions,type=integer,JSONPath=`.status.disruptionsAllowed`
+// +kubebuilder:printcolumn:name=Drainable,type=string,JSONPath=`.status.conditions[?(@.type=="Drainable")].status`
 // +kubebuilder:printcolumn:name=Provisioned,type=string,JSONPath=`.status.conditions[?(@.type=="Provisioned")].status`
 // +kubebuilder:printcolumn:name=State,type=string,JSONPath=`.status.conditions[?(@.type=="Available")].reason`
 // +kubebuilder:printcolumn:name=Preflight,type=string,JSONPath=`.status.conditions[?(@.type=="PreflightPassed")].reason`,priority=1

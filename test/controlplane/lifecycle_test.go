@@ -54,7 +54,7 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 	}
 	e.waitEvents("CreateMember", "MemberInstalling", "MemberHealthy")
 	require.Empty(t, e.run(0, "lint", "--namespace", e.namespace, "--boot-mode", "UEFI", "--accept", "etcd-health,cpu-overcommit"))
-	require.Regexp(t, `prod +3 +3 +1 +True +Healthy`, e.kubectl("get", "vcp").succeeds())
+	require.Regexp(t, `prod +3 +3 +True +True +Healthy`, e.kubectl("get", "vcp").succeeds())
 	status := b.system(b.login("prod-0-bmc"), "prod-1").Do(t, "GET", nil).Status
 	require.Contains(t, []int{http.StatusUnauthorized, http.StatusNotFound}, status, "credentials are for one member")
 

@@ -23,9 +23,9 @@ spec:
     - jsonPath: .status.healthyMembers
       name: Healthy
       type: integer
-    - jsonPath: .status.disruptionsAllowed
-      name: Disruptions
-      type: integer
+    - jsonPath: .status.conditions[?(@.type=="Drainable")].status
+      name: Drainable
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Provisioned")].status
       name: Provisioned
       type: string
