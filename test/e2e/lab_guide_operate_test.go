@@ -183,12 +183,11 @@ func (o *operatorDesk) followBackUp(t *testing.T) {
 
 func (o *operatorDesk) followAddCluster(t *testing.T) {
 	t.Helper()
-	t.Cleanup(func() { kubectl(t, "delete", "namespace", "cp2", "--ignore-not-found") })
+	t.Cleanup(func() { kubectl(t, "delete", "namespace", "cp2", "--ignore-not-found", "--wait=false") })
 	o.setValues(t, o.values(t).Replace(t, "managedNamespaces: [cp1]", "managedNamespaces: [cp1, cp2]"))
 	o.follow(t, tutorial.Guide{Path: "guides/add-cluster.md"})
 	o.run(t, `kubectl create -n cp2 -f manifests/examples/minimal.yaml
 		kubectl wait vcp/prod -n cp2 --for=condition=Provisioned --timeout=5m
-		kubectl delete vcp prod -n cp2
 		kubectl create configmap iso-ca -n cp2 --from-file=ca.crt`)
 }
 

@@ -55,7 +55,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 
 			r.createWorkers(t)
 			require.NotContains(t, r.follow(t, rest), "does not work")
-			if strings.Contains(rest, "--reinstall --restart") {
+			if page == "agent.md" {
 				r.finishReinstallation(t)
 			}
 			r.follow(t, further)
