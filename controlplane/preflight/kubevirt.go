@@ -24,7 +24,7 @@ func (f *Facts) checkKubeVirt() (r Report) {
 	}
 	if !capabilities.EmptyTray {
 		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running VM sees new media only after a restart.", name).
-			WithFix("with KubeVirt 1.7 or later, turn on the feature gate DeclarativeHotplugVolumes").withCommand(hotplugCommand(k)))
+			WithFix("with KubeVirt 1.7 or later, turn on the feature gate DeclarativeHotplugVolumes, and repeat the other gates so that they stay").withCommand(hotplugCommand(k)))
 	}
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {
 		r = append(r, Warning.Because("%s emulates CPUs on nodes without KVM, which is too slow for etcd.", name).WithFix("turn useEmulation off"))

@@ -82,7 +82,8 @@ func (f *BMCFlags) namesServerAndLogin() bool { return f.URL != "" && f.Login.Is
 // WarnOfOtherCluster is for a command that has failed or found nothing, perhaps because the user forgot the kubeconfig.
 func (f *BMCFlags) WarnOfOtherCluster(cmd *cobra.Command, c *Connection) {
 	if f.namesServerAndLogin() && c.Client != nil && !f.finder.HasMatch() {
-		Warn(cmd, fmt.Sprintf("VMs are selected in cluster %s; if that is not the server's, set $%s instead of --bmc-url", &c.Cluster, URLVariable))
+		Warn(cmd, fmt.Sprintf("the command has looked for the VMs in your kubeconfig's cluster %s; to ask only the server, set $%s instead of --bmc-url",
+			&c.Cluster, URLVariable))
 	}
 }
 

@@ -81,7 +81,7 @@ func (a *Access) notExposed() error { return fmt.Errorf("%w; %s", ErrNotExposed,
 func (a *Access) exposureHint() string {
 	vm := a.target.VM
 	if a.target.Plane != nil {
-		return "the login must have access to it, and its control plane needs the condition " + v1alpha1.Provisioned
+		return "check that the login has access to the namespace " + vm.Namespace + ", and that the control plane has the condition " + v1alpha1.Provisioned
 	}
 	label := fmt.Sprintf("run: kubectl label vm %s -n %s ", vm.Name, vm.Namespace)
 	hint := fmt.Sprintf("list %s in the chart's value namespaces, and %sredfish-enabled=true", vm.Namespace, label)
