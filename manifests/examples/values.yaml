@@ -1,8 +1,8 @@
 ## The Helm values of an installation. Copy this file, keep the copy, and pass it to every "helm upgrade".
 ##
 ## The file has every setting that the guides need, in sections such as [users]. A section ends at the next empty line.
-## To turn a section on, remove the "# " from the start of its lines. To turn it off, put that back. Lines that start
-## with "##" are explanations, and stay as they are.
+## To turn a section on, remove the "#" and one space from the start of all its lines. To turn it off, put them back.
+## Lines that start with "##" are explanations, and stay as they are.
 ##
 ## Change a setting where it stands. If you add a key a second time, Helm silently ignores the first.
 ## "helm show values manifests/chart" describes all other settings.
@@ -55,8 +55,7 @@ tls:
 #   existingSecret: bmc-tls
 
 ## [cert-manager] The issuer from which cert-manager gets the certificate.
-#   certManager:
-#     issuerRef: {name: my-ca, kind: ClusterIssuer}
+#   certManager: {issuerRef: {name: my-ca, kind: ClusterIssuer}}
 
 ## Metrics, alerts and the Grafana dashboard. Nothing is created until you turn on the next section.
 monitoring:
@@ -77,21 +76,19 @@ controller:
 ## [server-only] Leaves the controller out, if you need only the BMC.
 #   enabled: false
 
-## [no-secrets] Namespaces in which the server manages VMs, but may not read Secrets. Give both lists the same names.
+## [no-secrets] Namespaces in which the server manages VMs, but may not read Secrets. Remove them from
+## managedNamespaces, and enter them in both lists: the first is the controller's, and the second is the server's.
 #   namespaces: [cp1]
 # namespaces: [cp1]
 
 ## [fixed-permissions] Never lets the server into a namespace that this file does not name.
-# rbac:
-#   clusterWide: false
+# rbac: {clusterWide: false}
 
 ## [no-importer] Takes away the server's permission to create and delete pods and PVCs.
-# importer:
-#   enabled: false
+# importer: {enabled: false}
 
 ## [no-admin] Leaves out the user admin, if you bring your own administrator.
-# admin:
-#   enabled: false
+# admin: {enabled: false}
 
 ## The rest of this file becomes the server's configuration.
 config:
@@ -105,9 +102,9 @@ config:
 ## [users] Replace the hash with the output of "kubevirt-redfish hash-password". Repeat the entry for each user.
 ## An Operator controls VMs, and a ReadOnly user only sees them. Under chassis, list the user's namespaces.
 #     users:
-#       - username: installer
+#       - role: Operator
+#         username: installer
 #         password: {hash: "$generated$035ac639cd6b0fb442cca3bf9d986af0538d2cf926ecae888ecca779b4848adc"}
-#         role: Operator
 #         chassis: [cp1]
 
   datavolume:
@@ -121,8 +118,7 @@ config:
 #     cert_config_map: iso-ca
 
 ## [iso-sources] The only web servers from which ISOs may be downloaded.
-#     sources:
-#       hosts: [images.example.com]
+#     sources: {hosts: [images.example.com]}
 
   server:
     tls:

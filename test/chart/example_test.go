@@ -3,6 +3,7 @@ package chart
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,6 +52,27 @@ func TestASectionOfTheExampleAddsSettingsAndChangesNoOther(t *testing.T) {
 		added += len(alone) - len(base)
 	}
 	require.Len(t, all, len(base)+added, "two sections have the same setting")
+}
+
+// A line that is uncommented without the line above it belongs to an earlier key. In that way, "enabled: false" could
+// remove the controller.
+func TestOneUncommentedLineOfTheExampleSetsNothingElse(t *testing.T) {
+	example := examplevalues.Read(t)
+	lines := strings.SplitAfter(string(example), "\n")
+	for i, line := range lines {
+		setting, isOff := strings.CutPrefix(line, "# ")
+		isParent := strings.HasSuffix(line, ":\n")
+		if !isOff || isParent {
+			continue
+		}
+		edited := strings.Join(lines[:i], "") + setting + strings.Join(lines[i+1:], "")
+		if _, _, err := helm(t, edited, templateArgs()...); err != nil {
+			continue // the reader notices that
+		}
+		above := examplevalues.File(strings.Join(lines[:i+1], "")).Sections()
+		intended := exampleSettings(t, example.On(t, above[len(above)-1]))
+		require.Subset(t, intended, exampleSettings(t, examplevalues.File(edited)), line)
+	}
 }
 
 func TestTheExampleGivesAValidConfigurationWithAnySections(t *testing.T) {
