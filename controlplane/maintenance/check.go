@@ -132,7 +132,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 		case nodedrain.IsEvacuating(c.Hosts[name]):
 			all = append(all, name+" has the taint "+nodedrain.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
 		case c.Hosts.Cordoned(name):
-			all = append(all, name+" was cordoned externally and stays cordoned")
+			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}
 	}
 	return slices.Concat(all, c.describeOutOfScope(), c.risksOn(hosts))

@@ -23,7 +23,7 @@ func (f *Facts) checkKubeVirt() (r Report) {
 			WithFix("set devices.logSerialConsole in each VM or, if no console shows secrets, turn the log on for all").withCommand(serialLogCommand(k)))
 	}
 	if !capabilities.EmptyTray {
-		r = append(r, Warning.Because("%s cannot hotplug CD-ROM media, so a running VM sees new media only after a restart.", name).
+		r = append(r, Warning.Because("CD-ROM hotplug is off or missing in %s. Installations work, but a running VM sees a new ISO only after a restart.", name).
 			WithFix("with KubeVirt 1.7 or later, turn on the feature gate DeclarativeHotplugVolumes, and repeat the other gates so that they stay").withCommand(hotplugCommand(k)))
 	}
 	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil && d.UseEmulation {

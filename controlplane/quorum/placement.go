@@ -65,7 +65,7 @@ func (h Hosts) describeMaintenance(name string) (state, remedy string) {
 		return "is not ready during its maintenance", "wait until that node has rebooted"
 	}
 	if maintenance := h[name].Annotations[markers.CordonedBy]; maintenance != "" {
-		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "` if the node is still held"
+		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "`"
 	}
 	if nodedrain.HasMaintenanceTaint(h[name]) {
 		return "has the taint of a drain", whenDone + "end that maintenance"

@@ -184,7 +184,7 @@ func TestAbortRemovesOnlyOwnCordons(t *testing.T) {
 	m := e.maintain("hosts: [node-1, node-2]")
 	m.waitHeld("node-1")
 	require.True(t, m.object().Status.Hosts[0].WasCordoned)
-	require.Contains(t, m.object().Status.Warnings, "node-1 was cordoned externally and stays cordoned")
+	require.Contains(t, m.object().Status.Warnings, "node-1 was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 	e.run(0, "release")
 	m.waitHeld("node-2")
 	require.Equal(t, hosts[:2], e.cordoned())

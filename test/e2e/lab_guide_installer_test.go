@@ -40,7 +40,7 @@ func (r *reader) standIn(t *testing.T, command string) {
 		r.applyClusterInstance(t)
 	case "oc extract secret/prod-admin-kubeconfig -n prod --keys=kubeconfig --to=prod/auth":
 		r.startTarget(t, "prod/auth/kubeconfig")
-	case "oc adm node-image create --dir workers":
+	case "oc adm node-image create --dir workers --kubeconfig prod/auth/kubeconfig":
 		require.Regexp(t, `(?s)hostname: "worker-0".*"192.0.2.30"`, r.read(t, "workers/nodes-config.yaml"))
 	default:
 		require.Regexp(t, `^oc (create|patch|wait) `, command, "the test has no stand-in for this command")

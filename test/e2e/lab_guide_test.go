@@ -202,7 +202,7 @@ func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
 			applyOpenShiftProfile(t)
 		case words[0] == "helm":
 			startInstallation(t)
-		case strings.HasSuffix(command, "| oc apply -f -"):
+		case strings.Contains(command, "| oc apply -f -"):
 			r.checkApplied(t, command)
 		}
 	}
