@@ -106,16 +106,16 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 		o.Hosts["host-0"].Annotations = map[string]string{markers.CordonedBy: "kernel"}
 	}
 	for want, edits := range map[string][]edit{
-		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":               {own},
+		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":                       {own},
 		"host-0, which the HostMaintenance \"kernel\" has cordoned; .*release host-0`$": {own, held},
-		"host-0, which is not ready during its maintenance; wait":               {own, notReadyFor(time.Minute)},
-		"host-0, which has the taint of a drain; .*end that maintenance$":       {taint("host-0", "medik8s.io/drain")},
-		"host-0, which has failed; repair that node$":                           {notReadyFor(time.Minute)},
-		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":       {own, localDisk},
-		"its disks are on host-0, which has failed; .*replace the member$":      {notReadyFor(time.Minute), localDisk},
-		"its disks are on host-0, which does not take it; see .*Events":         {localDisk},
-		"no node is available; see .*Events":                                    nil,
-		"no node is available; add a node":                                      {taint("host-0", "other-team")},
+		"host-0, which is not ready during its maintenance; wait":                       {own, notReadyFor(time.Minute)},
+		"host-0, which has the taint of a drain; .*end that maintenance$":               {taint("host-0", "medik8s.io/drain")},
+		"host-0, which has failed; repair that node$":                                   {notReadyFor(time.Minute)},
+		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":               {own, localDisk},
+		"its disks are on host-0, which has failed; .*replace the member$":              {notReadyFor(time.Minute), localDisk},
+		"its disks are on host-0, which does not take it; see .*Events":                 {localDisk},
+		"no node is available; see .*Events":                                            nil,
+		"no node is available; add a node":                                              {taint("host-0", "other-team")},
 	} {
 		o := withPendingMember()
 		for _, change := range edits {
