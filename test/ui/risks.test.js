@@ -79,9 +79,9 @@ const table = {
     },
   },
   QuorumLoss: { action: 'stop', flag: '--accept-risk QuorumLoss', vms: degradedPlane(3), prepare: healthy(2) },
-  DataOverwritten: { action: 'boot', flag: '--reinstall', vms: one({}, withClaim) },
-  GuestRunning: { action: 'boot', flag: '--restart', vms: one({ running: true }), prepare: running },
-  InstallerNeedsImage: { action: 'eject', flag: '--force', vms: one({}), prepare: bootInstaller },
+  DataOverwritten: { action: 'boot', flag: '--accept-risk DataOverwritten', vms: one({}, withClaim) },
+  GuestRunning: { action: 'boot', flag: '--accept-risk GuestRunning', vms: one({ running: true }), prepare: running },
+  InstallerNeedsImage: { action: 'eject', flag: '--accept-risk InstallerNeedsImage', vms: one({}), prepare: bootInstaller },
 
   QuorumReduced: { action: 'stop', vms: degradedPlane(5), prepare: healthy(4) },
   InstallerInterrupted: { action: 'restart', vms: one({}), prepare: bootInstaller },
@@ -125,7 +125,7 @@ async function armInstaller(name, Image) {
   await server.redfish('PATCH', uri(name), { Boot });
 }
 
-const armed = { flag: '--reinstall', prepare: armInstaller };
+const armed = { flag: '--accept-risk DataOverwritten', prepare: armInstaller };
 /** @type {[string, Row][]} */
 const rows = [
   ...Object.entries(table),
