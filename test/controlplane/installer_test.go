@@ -50,7 +50,7 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 	e.kubectl("delete", "datavolume", "cp-0-root", "--wait=false").succeeds()
 	b.waitSystem("cp-0", `"Health":"Critical"`)
 	refusal := e.run(1, append([]string{"power", "restart", "--member", "cp-0"}, flags...)...)
-	require.Contains(t, refusal, "use --accept-risk DiskDeleted --accept-risk QuorumLoss")
+	require.Contains(t, refusal, "use --accept-risk DiskDeleted,QuorumLoss")
 }
 
 func TestSnippetsProtectAMemberThatRanWithoutBeingReportedAsInstalled(t *testing.T) {

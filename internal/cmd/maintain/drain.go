@@ -89,10 +89,11 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		}
 		blockers = trial.blockers
 	}
+	warnings := slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())
 	return &DrainCheck{
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(problem.Messages(blockers)), blockers: blockers,
 		ControlPlanes: c.describePlanes(affected, guardReachable),
-		Warnings:      known(slices.Concat(c.describeMissingInstallation(ctx), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())),
+		Warnings:      known(warnings),
 	}, nil
 }
 

@@ -93,14 +93,17 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 		}
 		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
 	}
-	r.Warnings = slices.Concat(c.describeMissingInstallation(ctx), selected.Warnings(nodes), describeLimitedConnections(selected.Groups))
+	r.Warnings = slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), selected.Warnings(nodes), describeLimitedConnections(selected.Groups))
 	return r, nil
 }
 
-// describeMissingInstallation keeps the report on a wrong cluster from looking like good news. It asks for the leader first,
-// because a controller can also run outside the cluster.
-func (c runner) describeMissingInstallation(ctx context.Context) (warnings []string) {
-	if !maintenance.Leaderless(ctx, c.Client, c.Now()) {
+// describeMissingInstallation keeps the empty report on a wrong cluster from looking like good news. A report on control
+// planes warns of the unreachable guard instead, which needs no permission beyond a maintainer's.
+func (c runner) describeMissingInstallation(ctx context.Context, groups []*quorum.Group) (warnings []string) {
+	if len(groups) > 0 {
+		return nil
+	}
+	if !maintenance.Leaderless(ctx, c.Client, c.Now()) { // a controller can also run outside the cluster
 		return nil
 	}
 	if location, err := install.Locate(ctx, c.Client); err == nil && location.IsAbsent {
