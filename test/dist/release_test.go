@@ -69,7 +69,7 @@ func TestRelease(t *testing.T) {
 	t.Run("another clone pushes the same bytes", func(t *testing.T) {
 		other := clone(t, url)
 		output := other.Run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push IMAGE="$0"`, repository)
-		require.Contains(t, output, "\n  repository: "+repository+"\n  tag: \""+version+"\"\n")
+		require.Contains(t, output, "\n  repository: "+repository+"\n  tag: \""+version+`"`)
 		require.Equal(t, string(readFile(t, dist, "SHA256SUMS")), string(readFile(t, other.Dir, "dist/SHA256SUMS")))
 		require.Equal(t, image.index(t).Digest, other.Run(t, crane, "digest", repository+":"+version))
 		other.Run(t, crane, "validate", "--remote", repository+":"+version)
