@@ -81,7 +81,12 @@ const table = {
   QuorumLoss: { action: 'stop', flag: '--accept-risk QuorumLoss', vms: degradedPlane(3), prepare: healthy(2) },
   DataOverwritten: { action: 'boot', flag: '--accept-risk DataOverwritten', vms: one({}, withClaim) },
   GuestRunning: { action: 'boot', flag: '--accept-risk GuestRunning', vms: one({ running: true }), prepare: running },
-  InstallerNeedsImage: { action: 'eject', flag: '--accept-risk InstallerNeedsImage', vms: one({}), prepare: bootInstaller },
+  InstallerNeedsImage: {
+    action: 'eject',
+    flag: '--accept-risk InstallerNeedsImage',
+    vms: one({}),
+    prepare: bootInstaller,
+  },
 
   QuorumReduced: { action: 'stop', vms: degradedPlane(5), prepare: healthy(4) },
   InstallerInterrupted: { action: 'restart', vms: one({}), prepare: bootInstaller },
