@@ -67,7 +67,7 @@ build: ## build bin/kubevirt-redfish
 
 .PHONY: lint
 lint: ## lint all modules except the lab's programs
-	lint=$(call tool,golangci-lint) && for module in $(MODULES) tools; do (cd $$module && "$$lint" run ./...) || exit 1; done
+	lint=$(call tool,golangci-lint) && for module in $(MODULES); do (cd $$module && "$$lint" run ./...) || exit 1; done
 
 .PHONY: fmt
 fmt: ## format all code
@@ -81,7 +81,7 @@ generate: ## regenerate CRDs, manifests, deep copy functions, golden responses a
 	$(TEST) ./test/docs -run ReferenceIsCurrent -update
 
 .PHONY: verify
-verify: verify-api verify-manifests ## check API compatibility, formatting, module files and generated code
+verify: verify-manifests ## check formatting, module files and generated code
 	@test -z "$$(gofmt -l $(GOFILES))" || { gofmt -l $(GOFILES); exit 1; }
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && tools/tidy.sh $$tmp && diff $$tmp/go.mod go.mod && diff $$tmp/go.sum go.sum
 	@for module in $(filter-out .,$(MODULES)); do $(GO) -C $$module mod tidy -diff || exit 1; done
@@ -360,11 +360,6 @@ verify-manifests: ## check that the kustomize manifests agree with the Helm char
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && cp -r manifests $$tmp && manifests/generate.sh $(HELM) $$tmp/manifests && \
 		diff -r $$tmp/manifests manifests
 
-.PHONY: verify-api
-verify-api: ## check that the exported Go API is compatible with every release
-	$(GO) test -C tools $(TESTFLAGS) ./apicheck
-	$(GO) run -C tools ./apicheck '../test/compat/testdata/*/api.txt' .. ../test/lab
-
 ##@ Releases
 
 # See docs/develop/contributing.md.
@@ -400,6 +395,6 @@ image: ## build the container image (needs a container engine)
 	docker build -f Containerfile --build-arg VERSION=$(VERSION) -t kubevirt-redfish:$(VERSION) .
 
 .PHONY: test-dist
-test-dist: ## test make dist, make push, the vulnerability scan, go install and imports from another module
+test-dist: ## test make dist, make push, the vulnerability scan and go install
 	$(GO) test -C tools/dist $(TESTFLAGS) .
 	$(TEST) ./test/dist -dist

@@ -106,10 +106,10 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	if err := drains.AddTo(mgr); err != nil {
 		return err
 	}
-	if err := preflight.AddForNamespaces(mgr, recorder, o.Namespaces); err != nil {
+	if err := preflight.AddTo(mgr, recorder, o.Namespaces); err != nil {
 		return err
 	}
-	if err := target.AddWithLease(mgr, target.Options{Namespace: o.Namespace, Namespaces: o.Namespaces, Now: time.Now, Logger: o.Logger}); err != nil {
+	if err := target.AddTo(mgr, target.Options{Namespace: o.Namespace, Namespaces: o.Namespaces, Now: time.Now, Logger: o.Logger}); err != nil {
 		return err
 	}
 	return metrics.Registry.Register(collector(func(out chan<- prometheus.Metric) { collect(ctx, mgr.GetCache(), time.Now(), out) }))

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"

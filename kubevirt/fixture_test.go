@@ -24,9 +24,9 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"

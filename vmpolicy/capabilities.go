@@ -47,11 +47,3 @@ func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Ca
 func StorageClass(classes []storagev1.StorageClass, name string) *storagev1.StorageClass {
 	return storageclass.Find(classes, name)
 }
-
-// Deprecated: Use [Capabilities].
-type Abilities = Capabilities
-
-// Deprecated: Use [CapabilitiesOf].
-func AbilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Capabilities {
-	return CapabilitiesOf(k, classes)
-}

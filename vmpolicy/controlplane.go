@@ -134,6 +134,3 @@ func (p *controlPlane) checkOddCount() []problem {
 	return []problem{{RuleMembers, fmt.Sprintf("It has %d members (%s), which tolerate no more failures than %d.", n, joinNames(names(p.members)), n-1),
 		"use 1, 3 or 5 members; if some VMs are not members, exclude them with --selector"}}
 }
-
-// Deprecated: Use [MaxMembers].
-const MostMembers = MaxMembers

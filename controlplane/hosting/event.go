@@ -13,6 +13,3 @@ import (
 func RecordEvent(recorder events.EventRecorder, object client.Object, e corev1.Event) {
 	recorder.Eventf(object, nil, e.Type, e.Reason, text.Prefix(e.Message, 128), "%s", text.Prefix(e.Message, 1024))
 }
-
-// Deprecated: Use [RecordEvent].
-func Tell(r events.EventRecorder, object client.Object, e corev1.Event) { RecordEvent(r, object, e) }

@@ -37,12 +37,7 @@ const (
 
 // AddTo registers the controller for the PreflightPassed condition. It checks each generation once, and periodically
 // while it fails or warns of something that may end by itself. Its RBAC rules are in manifests/base/controller/preflight.yaml.
-func AddTo(mgr manager.Manager, recorder events.EventRecorder) error {
-	return AddForNamespaces(mgr, recorder, "")
-}
-
-// AddForNamespaces is [AddTo] for the control planes of some namespaces.
-func AddForNamespaces(mgr manager.Manager, recorder events.EventRecorder, namespaces hosting.Namespaces) error {
+func AddTo(mgr manager.Manager, recorder events.EventRecorder, namespaces hosting.Namespaces) error {
 	inScope := predicate.NewPredicateFuncs(func(o client.Object) bool { return namespaces.Contains(o.GetNamespace()) })
 	r := &reconciler{cached: mgr.GetClient(), live: mgr.GetAPIReader(), recorder: recorder, resolve: net.DefaultResolver.LookupHost, now: time.Now}
 	return builder.ControllerManagedBy(mgr).Named("preflight").WithEventFilter(inScope).

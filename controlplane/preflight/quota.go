@@ -7,9 +7,9 @@ import (
 	storagev1 "k8s.io/api/storage/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 

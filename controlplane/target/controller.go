@@ -31,7 +31,7 @@ const maxHostingCalls = 16
 
 const minInterval = time.Second
 
-// Options configures [AddWithLease]. All fields but Namespaces are required.
+// Options configures [AddTo]. All fields but Namespaces are required.
 type Options struct {
 	// Namespace holds [markers.TargetHealthLease].
 	Namespace string
@@ -41,16 +41,11 @@ type Options struct {
 	Logger     *slog.Logger
 }
 
-// AddWithLease makes the leader poll each configured target at its interval. A poll reads the Secret once and writes
+// AddTo makes the leader poll each configured target at its interval. A poll reads the Secret once and writes
 // each changed verdict. One Lease for all control planes shows which verdicts are current.
-func AddWithLease(mgr manager.Manager, o Options) error {
+func AddTo(mgr manager.Manager, o Options) error {
 	r := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
 	return errors.Join(r.addTo(mgr), mgr.Add(&leaseWriter{reconciler: r, namespace: o.Namespace}))
-}
-
-// AddTo is [AddWithLease] without the Lease, so a verdict that cannot be replaced never expires.
-func AddTo(mgr manager.Manager, now func() time.Time, logger *slog.Logger) error {
-	return newReconciler(mgr.GetClient(), mgr.GetAPIReader(), Options{Now: now, Logger: logger}).addTo(mgr)
 }
 
 type reconciler struct {

@@ -5,9 +5,6 @@
 // same policy. An unreachable source is not a permanent failure, because the importer may reach hosts that the server
 // cannot. Errors never contain credentials or a URL's query.
 //
-// kubevirt/imagesource has aliases of most types, so their fields and methods are public API. [Inspect] is a function to
-// stay out of that.
-//
 // It imports only the standard library, internal/iso, internal/remedy and internal/text.
 //
 // Read first: [Policy], [Inspection], [Unusable].

@@ -24,7 +24,7 @@ type Inspection struct {
 	Pending bool
 	// Connected is true if the source, or a proxy, has accepted a connection.
 	Connected bool
-	// ISO is set only by [InspectISO].
+	// ISO is set only by [Prober.InspectISO].
 	ISO iso.Image
 
 	head  []byte
@@ -33,13 +33,13 @@ type Inspection struct {
 
 // Inspect reads the status, size, redirects and format of an image from one ranged GET. Its errors are those of
 // [Prober.Probe].
-func Inspect(ctx context.Context, p *Prober, s Source) (Inspection, error) {
+func (p *Prober) Inspect(ctx context.Context, s Source) (Inspection, error) {
 	return p.inspect(ctx, s, sniffLength)
 }
 
-// InspectISO is [Inspect] for an image that must boot, so a defect is an [Unusable]. Any other error says why the check
+// InspectISO is [Prober.Inspect] for an image that must boot, so a defect is an [Unusable]. Any other error says why the check
 // is incomplete. Only sectors beyond the volume descriptors take further requests, which skip the redirects.
-func InspectISO(ctx context.Context, p *Prober, s Source) (Inspection, error) {
+func (p *Prober) InspectISO(ctx context.Context, s Source) (Inspection, error) {
 	seen, err := p.inspect(ctx, s, iso.HeadSize)
 	if err != nil {
 		return seen, err

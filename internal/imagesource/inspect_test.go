@@ -30,16 +30,11 @@ func TestFurtherSectorsSkipTheRedirectAndGetNoLogin(t *testing.T) {
 	source := Source{URL: start(http.RedirectHandler(signed, http.StatusFound).ServeHTTP) + "/a.iso", UserName: "me", Password: "s3cret"}
 	p := NewProber(Options{Policy: Policy{Loopback: true}})
 
-	seen, err := InspectISO(t.Context(), p, source)
+	seen, err := p.InspectISO(t.Context(), source)
 	require.NoError(t, err)
 	require.Equal(t, signed, seen.Foreign)
 	require.Len(t, requests, 3)
 	for _, want := range []string{"GET /a.iso true", "GET /signed false", "GET /signed false"} {
 		require.Equal(t, want, <-requests)
 	}
-
-	foreign, err := p.ForeignRedirect(t.Context(), source)
-	require.NoError(t, err)
-	require.Equal(t, signed, foreign)
-	require.Len(t, requests, 1, "it stops at the redirect")
 }

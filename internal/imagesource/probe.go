@@ -84,7 +84,7 @@ const maxRedirects = 10
 // from this process. It is a [crypto/tls.CertificateVerificationError] if the source was reached without a proxy and its
 // certificate failed verification.
 func (p *Prober) Probe(ctx context.Context, s Source) (Found, error) {
-	seen, err := Inspect(ctx, p, s)
+	seen, err := p.Inspect(ctx, s)
 	if err != nil {
 		return Found{}, err
 	}
@@ -307,6 +307,3 @@ func isCompressed(imageURL string) bool {
 		return false
 	}
 }
-
-// Deprecated: Use [Prober.Probe].
-func (p *Prober) Look(ctx context.Context, s Source) (Found, error) { return p.Probe(ctx, s) }

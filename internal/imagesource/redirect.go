@@ -2,8 +2,6 @@ package imagesource
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"net/http"
 	"net/url"
 	"strings"
@@ -28,27 +26,6 @@ func portOf(u *url.URL) string {
 	return cmp.Or(u.Port(), "80")
 }
 
-// ForeignRedirect returns the first URL to which the source redirects a download and that must not get its login, or ""
-// if there is none. It does not contact that URL. Errors are those of [Prober.Probe].
-//
-// Deprecated: The server no longer calls it, because it learns of such a redirect while it inspects the ISO. It stays for
-// programs that use it, and has no exported replacement.
-func (p *Prober) ForeignRedirect(ctx context.Context, s Source) (foreign string, err error) {
-	if err := p.checkSource(ctx, s); err != nil {
-		return "", err
-	}
-	client, closeIdle := p.newClient(s)
-	defer closeIdle()
-	onForeignRedirect(client, func(target string) error {
-		foreign = target
-		return errForeignRedirect
-	})
-	if _, err := fetch(ctx, client, s, sniffLength); err != nil && !errors.Is(err, errForeignRedirect) {
-		return "", scrubError(err)
-	}
-	return foreign, nil
-}
-
 // onForeignRedirect has the client call visit before it follows an allowed redirect that must not get the login.
 func onForeignRedirect(client *http.Client, visit func(target string) error) {
 	checkPolicy := client.CheckRedirect
@@ -59,5 +36,3 @@ func onForeignRedirect(client *http.Client, visit func(target string) error) {
 		return visit(r.URL.String())
 	}
 }
-
-var errForeignRedirect = errors.New("redirect to another host")

@@ -115,12 +115,3 @@ func AppendLog(log string, at time.Time, uid, text string) string {
 	log += fmt.Sprintf("%s vmi=%s %s\n", at.UTC().Format("2006-01-02T15:04:05.000Z"), uid, text)
 	return log[max(0, len(log)-maxLogSize):]
 }
-
-// Deprecated: Use [Guest.PendingEvents].
-func (g *Guest) Happened() []Event { return g.PendingEvents() }
-
-// Deprecated: Use [Guest.AckEvents].
-func (g *Guest) Noted(n int) { g.AckEvents(n) }
-
-// Deprecated: Use [Guest.RecordError].
-func (g *Guest) Complain(at time.Time, err error) { g.RecordError(at, err) }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 )
 
 // Environment variables that describe a job.

@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 )
 
 // Options configures Run.

@@ -18,7 +18,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 )
 
 var content = strings.Repeat("an image ", 100<<10)

@@ -31,11 +31,3 @@ const LegacyOwner = "vm.redfish"
 
 // LegacyDisk names the disk and volume that the legacy implementation added to a VM.
 const LegacyDisk = "cdrom0"
-
-// Deprecated: Use the Legacy names.
-const (
-	EarlierOnce, EarlierImport, EarlierPower      = LegacyOnce, LegacyImport, LegacyPower
-	EarlierEnabled, EarlierTarget, EarlierMode    = LegacyEnabled, LegacyTarget, LegacyMode
-	EarlierOrders, EarlierInstance, EarlierPolicy = LegacyOrders, LegacyVMI, LegacyPolicy
-	EarlierImage, EarlierOwner, EarlierDisk       = LegacyImage, LegacyOwner, LegacyDisk
-)

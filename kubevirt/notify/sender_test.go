@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )

@@ -124,6 +124,3 @@ func forbidden(q *request) error {
 		Message: fmt.Sprintf("%s is forbidden: User %q cannot %s resource %q in API group %q %s", subject, q.user, q.verb, q.target(), q.group, scope),
 	}}
 }
-
-// Deprecated: Use [Permission].
-type Right = Permission

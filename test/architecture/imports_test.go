@@ -42,9 +42,9 @@ func TestForbiddenDependencies(t *testing.T) {
 		"the protocol is independent of the platform": {[]string{"redfish", "auth"}, append([]string{"kubevirt"}, kubernetes...)},
 		"auth is independent of the protocol":         {[]string{"auth"}, []string{"redfish"}},
 		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
-			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
+			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
 		}},
-		"leaf packages do not use Kubernetes": {[]string{"kubevirt/guest", "kubevirt/imagesource", "kubevirt/importer", "kubevirt/inputfile", "kubevirt/markers"}, kubernetes},
+		"leaf packages do not use Kubernetes": {[]string{"internal/imagesource", "kubevirt/guest", "kubevirt/importer", "kubevirt/inputfile", "kubevirt/markers"}, kubernetes},
 		"pure packages have no API client":    {withoutIO, apiClients},
 		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd", commands}},
 		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd", commands}},
@@ -82,8 +82,8 @@ func TestForbiddenDependencies(t *testing.T) {
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
 		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
-		"kubevirt/imagesource": {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
-		"kubevirt/importer":    {"kubevirt/imagesource", "internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
+		"internal/imagesource": {"internal/iso", "internal/text", "internal/remedy"},
+		"kubevirt/importer":    {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
 		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
 	} {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -21,24 +20,10 @@ func TestGoModHasNoDirectiveThatGoInstallRefuses(t *testing.T) {
 	require.Empty(t, goMod.Exclude, "use a replace directive in go.work")
 }
 
-func TestModuleWorksOutsideTheCheckout(t *testing.T) {
-	shell := goShell(t, taggedRepository(t))
-
-	t.Run("go install", func(t *testing.T) {
-		bin := t.TempDir()
-		shell.In(bin).With("GOBIN="+bin).Run(t, "go", "install", module+"/cmd/kubevirt-redfish@"+version)
-		requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"), "")
-	})
-	for _, name := range []string{"controlplane/v1alpha1", "redfish", "auth", "kubevirt/guest", "kubevirt/sim"} {
-		t.Run("import "+name, func(t *testing.T) { requireImportBuilds(t, newModule(t, shell), name) })
-	}
-	t.Run("import kubevirt after the documented command", func(t *testing.T) {
-		command := regexp.MustCompile(`(?m)^go mod edit -exclude \S+`).Find(readFile(t, root, "docs/develop/contributing.md"))
-		require.NotEmpty(t, command)
-		s := newModule(t, shell)
-		s.Run(t, "go", strings.Fields(string(command))[1:]...)
-		requireImportBuilds(t, s, "kubevirt")
-	})
+func TestGoInstallWorksOutsideTheCheckout(t *testing.T) {
+	bin := t.TempDir()
+	goShell(t, taggedRepository(t)).In(bin).With("GOBIN="+bin).Run(t, "go", "install", module+"/cmd/kubevirt-redfish@"+version)
+	requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"), "")
 }
 
 // goShell makes the go command fetch this module from a Git URL. The made-up version goes to a temporary module
@@ -55,20 +40,4 @@ func goShell(t *testing.T, url string) harness.Shell {
 		"GOPROXY=file://"+goEnv("GOMODCACHE")+"/cache/download,"+strings.TrimSuffix(goEnv("GOPROXY"), ",direct"),
 		"GOFLAGS=-modcacherw -trimpath", "CGO_ENABLED=0", "GOWORK=off",
 	)
-}
-
-func newModule(t *testing.T, shell harness.Shell) harness.Shell {
-	t.Helper()
-	s := shell.In(t.TempDir())
-	s.Run(t, "go", "mod", "init", "example.com/importer")
-	return s
-}
-
-func requireImportBuilds(t *testing.T, s harness.Shell, name string) {
-	t.Helper()
-	source := "package importer\n\nimport _ \"" + module + "/" + name + "\"\n"
-	require.NoError(t, os.WriteFile(filepath.Join(s.Dir, "importer.go"), []byte(source), 0o600))
-	s.Run(t, "go", "get", module+"/"+name+"@"+version)
-	s.Run(t, "go", "mod", "tidy")
-	s.Run(t, "go", "build", ".")
 }

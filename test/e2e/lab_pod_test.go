@@ -39,7 +39,7 @@ exec unshare --root "$root" --wd /app "$@"`
 // localPod runs a pod's container as a local process, which the lab's kubelet does not. The process has the pod's
 // arguments, environment, volumes, host name and service account token. Its pod IP is a loopback address.
 type localPod struct {
-	*Process
+	*harness.Process
 	podspec.Resolver
 	container *corev1.Container
 	// program replaces the one that is built from this source tree.

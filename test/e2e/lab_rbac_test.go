@@ -134,7 +134,7 @@ func TestLabKeyPairIsStoredInASecret(t *testing.T) {
 	forBothRoles(t, func(t *testing.T, s *Space) {
 		client, err := kubernetes.NewForConfig(s.Account)
 		require.NoError(t, err)
-		log := &Log{}
+		log := &harness.Log{}
 		store := func() *kubevirt.PairSecret {
 			return kubevirt.NewPairSecret(client, s.Name, slog.New(slog.NewJSONHandler(log, nil)))
 		}

@@ -20,8 +20,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/apptest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -39,7 +39,7 @@ type Product struct {
 	Calls, allCalls atomic.Int64
 	// Restarts counts Manager.Reset requests. The server does not actually restart.
 	Restarts atomic.Int64
-	Log      *Log
+	Log      *harness.Log
 	http     *http.Client
 	users    []auth.Account
 	stop     func()
@@ -72,7 +72,7 @@ type Config struct {
 // Start runs a server until the test ends.
 func Start(t testing.TB, c Config) *Product {
 	t.Helper()
-	p := &Product{Log: &Log{}, users: c.Users, http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}}
+	p := &Product{Log: &harness.Log{}, users: c.Users, http: &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}}
 	cluster := rest.CopyConfig(c.Cluster)
 	cluster.Wrap(func(next http.RoundTripper) http.RoundTripper { return callCounter{t, next, p} })
 	cluster.Wrap(c.Wrap)

@@ -29,7 +29,7 @@ const ReplicaNamespace = "default"
 
 // Replica is a server process for a fleet from sim.Generate. It logs only warnings and errors.
 type Replica struct {
-	*Process
+	*harness.Process
 	Client
 	// Metrics and Profiles are the base URLs of /metrics and /debug/pprof.
 	Metrics, Profiles string

@@ -9,8 +9,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
 )
 
 func TestMediaOptionsMatchTheFile(t *testing.T) {

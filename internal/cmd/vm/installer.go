@@ -107,7 +107,7 @@ func checkURL(ctx context.Context, i *image, firmware iso.Firmware) (unchecked s
 		URL: i.uri, UserName: i.access.UserName, Password: i.access.Password, Unverified: !ptr.Deref(i.access.VerifyCertificate, true),
 	}
 	prober := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
-	seen, err := imagesource.InspectISO(ctx, prober, source)
+	seen, err := prober.InspectISO(ctx, source)
 	if errors.As(err, new(*imagesource.Unusable)) {
 		return "", localRefusal(err)
 	}

@@ -45,11 +45,11 @@ func (s *Settings) isTooLarge(size int64) bool { return s.MaxSize > 0 && size > 
 func (p sourceProbe) run(ctx context.Context) probeResult {
 	var bundleErr error
 	p.source.Roots, bundleErr = p.r.trustedRoots(ctx, p.namespace, p.settings)
-	inspect := imagesource.Inspect
+	inspect := p.settings.prober.Inspect
 	if p.mustBoot {
-		inspect = imagesource.InspectISO
+		inspect = p.settings.prober.InspectISO
 	}
-	seen, err := inspect(ctx, p.settings.prober, p.source)
+	seen, err := inspect(ctx, p.source)
 	if p.settings.isTooLarge(max(seen.Size, seen.PackedSize)) {
 		return probeResult{Inspection: seen, refusal: tooLargeReason}
 	}

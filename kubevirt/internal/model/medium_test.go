@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"

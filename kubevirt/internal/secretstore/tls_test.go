@@ -12,14 +12,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
-func fakeKeyPair(name string) auth.Pair {
-	return auth.Pair{Certificate: []byte("certificate " + name), Key: []byte("key " + name)}
+func fakeKeyPair(name string) tlscert.Pair {
+	return tlscert.Pair{Certificate: []byte("certificate " + name), Key: []byte("key " + name)}
 }
 
 func newTestPairSecret(t *testing.T, cluster *sim.Server) *PairSecret {
@@ -28,8 +28,8 @@ func newTestPairSecret(t *testing.T, cluster *sim.Server) *PairSecret {
 	return NewPairSecret(client, "cp1", slog.New(slog.DiscardHandler))
 }
 
-func storeIfAbsent(p auth.Pair) func(*auth.Material) error {
-	return func(m *auth.Material) error {
+func storeIfAbsent(p tlscert.Pair) func(*tlscert.Material) error {
+	return func(m *tlscert.Material) error {
 		if m.Key == nil {
 			m.Pair = p
 		}
@@ -40,12 +40,12 @@ func storeIfAbsent(p auth.Pair) func(*auth.Material) error {
 // This holds for replicas that start together and for later ones. Pending keys are stored with the key pair.
 func TestReplicasAgreeOnOneKeyPair(t *testing.T) {
 	cluster, secrets := apitest.StartCluster(t)
-	stored := make([]auth.Pair, 8)
+	stored := make([]tlscert.Pair, 8)
 	var group sync.WaitGroup
 	for i := range stored {
 		secretStore := newTestPairSecret(t, cluster)
 		group.Go(func() {
-			err := secretStore.Change(t.Context(), func(m *auth.Material) error {
+			err := secretStore.Change(t.Context(), func(m *tlscert.Material) error {
 				err := storeIfAbsent(fakeKeyPair(string(rune('a' + i))))(m)
 				stored[i] = m.Pair
 				return err
@@ -61,12 +61,12 @@ func TestReplicasAgreeOnOneKeyPair(t *testing.T) {
 	}
 	loaded, err := newTestPairSecret(t, cluster).Load(t.Context())
 	require.NoError(t, err)
-	require.Equal(t, auth.Material{Pair: stored[0]}, loaded)
+	require.Equal(t, tlscert.Material{Pair: stored[0]}, loaded)
 
-	renewed := auth.Material{Pair: fakeKeyPair("renewed"), Pending: []byte("keys")}
-	require.NoError(t, newTestPairSecret(t, cluster).Change(t.Context(), func(m *auth.Material) error { *m = renewed; return nil }))
+	renewed := tlscert.Material{Pair: fakeKeyPair("renewed"), Pending: []byte("keys")}
+	require.NoError(t, newTestPairSecret(t, cluster).Change(t.Context(), func(m *tlscert.Material) error { *m = renewed; return nil }))
 	errRejected := errors.New("rejected")
-	require.ErrorIs(t, newTestPairSecret(t, cluster).Change(t.Context(), func(*auth.Material) error { return errRejected }), errRejected)
+	require.ErrorIs(t, newTestPairSecret(t, cluster).Change(t.Context(), func(*tlscert.Material) error { return errRejected }), errRejected)
 	loaded, err = newTestPairSecret(t, cluster).Load(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, renewed, loaded)
@@ -95,7 +95,7 @@ func TestKeyPairChangesAreSignalled(t *testing.T) {
 	require.NoError(t, secrets.Delete(t.Context(), tlsSecret, metav1.DeleteOptions{}))
 	waitForChange()
 	_, err := secretStore.Load(t.Context())
-	require.ErrorIs(t, err, auth.ErrNoPair)
+	require.ErrorIs(t, err, tlscert.ErrNoPair)
 	require.NoError(t, secretStore.Change(t.Context(), storeIfAbsent(fakeKeyPair("b"))))
 }
 
@@ -105,14 +105,14 @@ func TestDeniedKeyPairStoreDiffersFromAFailingOne(t *testing.T) {
 	cases := map[string]struct {
 		verb string
 		load error
-	}{"nothing allowed": {"", auth.ErrNoPairStore}, "read only": {"create", auth.ErrNoPair}}
+	}{"nothing allowed": {"", tlscert.ErrNoPairStore}, "read only": {"create", tlscert.ErrNoPair}}
 	for name, test := range cases {
 		t.Run(name, func(t *testing.T) {
 			defer cluster.Faults().Add(sim.Rule{Verb: test.verb, Resource: "secrets", Deny: true})()
 			secretStore := newTestPairSecret(t, cluster)
 			_, err := secretStore.Load(t.Context())
 			require.ErrorIs(t, err, test.load)
-			require.ErrorIs(t, secretStore.Change(t.Context(), storeIfAbsent(fakeKeyPair("local"))), auth.ErrNoPairStore)
+			require.ErrorIs(t, secretStore.Change(t.Context(), storeIfAbsent(fakeKeyPair("local"))), tlscert.ErrNoPairStore)
 		})
 	}
 	cluster.Faults().Add(sim.Rule{Resource: "secrets", Status: http.StatusInternalServerError})
@@ -122,7 +122,7 @@ func TestDeniedKeyPairStoreDiffersFromAFailingOne(t *testing.T) {
 		secretStore.Change(t.Context(), storeIfAbsent(fakeKeyPair("local"))),
 	} {
 		require.Error(t, err)
-		require.NotErrorIs(t, err, auth.ErrNoPair)
-		require.NotErrorIs(t, err, auth.ErrNoPairStore)
+		require.NotErrorIs(t, err, tlscert.ErrNoPair)
+		require.NotErrorIs(t, err, tlscert.ErrNoPairStore)
 	}
 }
