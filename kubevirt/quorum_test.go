@@ -17,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -37,19 +38,21 @@ var quorumTestTime = fixture.Started.Add(30 * time.Minute)
 func (m memberObjects) setVerdict(v quorum.Verdict) {
 	v.Version = quorum.VerdictVersion
 	v.Instance = m.vmi.UID
-	m.vm.Annotations[markers.TargetHealth] = record.Encode(v)
+	m.vm.Annotations[markers.TargetHealth] = v.Encode()
 }
 
 // memberEdits turn a healthy member into another.
 var memberEdits = map[string]func(memberObjects){
 	"healthy":     func(memberObjects) {},
 	"stabilizing": func(m memberObjects) { m.setVerdict(quorum.Verdict{Since: quorumTestTime}) },
-	"unchecked":   func(m memberObjects) { m.setVerdict(quorum.Verdict{Problem: "timeout", Unknown: true}) },
-	"failed":      func(m memberObjects) { m.setVerdict(quorum.Verdict{Problem: "etcd is down"}) },
-	"new":         func(m memberObjects) { m.status.Installed = false },
-	"halted":      func(m memberObjects) { m.vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
-	"ended":       func(m memberObjects) { m.vmi.Name = "" },
-	"missing":     func(m memberObjects) { m.vm.Name = "" },
+	"unchecked": func(m memberObjects) {
+		m.setVerdict(quorum.Verdict{Problem: problem.FromText("timeout"), Unknown: true})
+	},
+	"failed":  func(m memberObjects) { m.setVerdict(quorum.Verdict{Problem: problem.FromText("etcd is down")}) },
+	"new":     func(m memberObjects) { m.status.Installed = false },
+	"halted":  func(m memberObjects) { m.vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+	"ended":   func(m memberObjects) { m.vmi.Name = "" },
+	"missing": func(m memberObjects) { m.vm.Name = "" },
 	"hung": func(m memberObjects) {
 		m.vmi.Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Ready", Status: corev1.ConditionFalse, Reason: "ContainersNotReady"}}
 	},
@@ -186,7 +189,7 @@ func TestControllerWarningAndRefusalAgreeOnQuorum(t *testing.T) {
 		}
 		require.Equal(t, !holds, strings.Contains(published.DisruptionWarning, "no quorum without this member"), "the warning")
 		require.Equal(t, !holds && slices.Contains(mayWork, first), refused, "the refusal")
-		require.True(t, holds || group.Refusal(group.Members[0]) != nil, "the eviction guard")
+		require.True(t, holds || !group.PhasesAllow(group.Members[0]), "the eviction guard")
 	}
 	for _, first := range running {
 		for _, second := range all {

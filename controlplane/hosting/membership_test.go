@@ -72,9 +72,9 @@ func TestMemberIsNotRestartedWithoutEvidenceThatItComesBack(t *testing.T) {
 		o := fixture.ControlPlane(prod.Namespace)
 		edit(o)
 		for _, g := range observeEveryWay(t, o, interceptor.Funcs{}) {
-			require.Contains(t, g.Blocker(g.Members[0]), want)
-			require.Regexp(t, "label its VM|restore the disk|restart the VM yourself", g.Blocker(g.Members[0]))
-			require.Empty(t, g.Blocker(g.Members[1]), want)
+			require.Contains(t, g.CheckRestart(g.Members[0]).String(), want)
+			require.Regexp(t, "label its VM|restore the disk|restart the VM yourself", g.CheckRestart(g.Members[0]).String())
+			require.Zero(t, g.CheckRestart(g.Members[1]), want)
 		}
 	}
 }
@@ -95,6 +95,6 @@ func TestClaimsThatCannotBeReadRefuse(t *testing.T) {
 		},
 	}
 	for _, g := range observeEveryWay(t, fixture.ControlPlane(prod.Namespace), denied) {
-		require.Contains(t, g.Blocker(g.Members[0]), "permission to get and list persistentvolumeclaims")
+		require.Contains(t, g.CheckRestart(g.Members[0]).String(), "permission to get and list persistentvolumeclaims")
 	}
 }

@@ -57,7 +57,7 @@ func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *
 func limitToRecorded(g *quorum.Group, m *quorum.Member, recorded *v1alpha1.MemberStatus) {
 	// Only the nodes show why it has none.
 	if m.Unschedulable {
-		m.SetProblem(cmp.Or(recordedProblem(recorded), problem.FromText("no node is available")))
+		m.HealthProblem = cmp.Or(recordedProblem(recorded), problem.FromText("no node is available"))
 		return
 	}
 	if recorded == nil {
@@ -86,5 +86,5 @@ func recordedProblem(recorded *v1alpha1.MemberStatus) problem.Problem {
 func setPhase(m *quorum.Member, phase v1alpha1.MemberPhase, p problem.Problem) {
 	m.Phase = phase
 	m.Since = time.Time{}
-	m.SetProblem(p)
+	m.HealthProblem = p
 }

@@ -179,8 +179,8 @@ func (c *Cluster) risksOn(hosts []string) (all []string) {
 }
 
 func risks(g *quorum.Group) (all []string) {
-	if g.Obstacle != "" {
-		all = append(all, g.Obstacle)
+	if g.PDBProblem.Exists() {
+		all = append(all, g.PDBProblem.String())
 	}
 	if g.OtherNodes.Warning.Exists() {
 		all = append(all, g.OtherNodes.Warning.String())

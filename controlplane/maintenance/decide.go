@@ -62,7 +62,7 @@ type decision struct {
 }
 
 // decide returns the next action. Invariants: the Lease is held for as long as our cordon exists; a step is recorded
-// before it is acted on; no member is evicted against [quorum.Group.Refusal].
+// before it is acted on; no member is evicted against [quorum.Group.PhasesAllow].
 func (s *state) decide() decision {
 	switch current := Current(s.HostMaintenance); {
 	case isCopy(s.HostMaintenance):

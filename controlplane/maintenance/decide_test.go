@@ -143,7 +143,7 @@ func TestHeldMemberDoesNotCountAsUnrestartable(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	*o.Machines[0].Spec.RunStrategy = "Manual"
 	o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
-	require.Empty(t, quorum.Observe(o, fixture.Started.Add(time.Hour)).Members[0].Hindrance)
+	require.Zero(t, quorum.Observe(o, fixture.Started.Add(time.Hour)).Members[0].RestartProblem)
 }
 
 func TestTenantsCannotStallMaintenance(t *testing.T) {

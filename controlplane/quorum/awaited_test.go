@@ -96,7 +96,7 @@ func TestRemedyForAnIOErrorIsToRepairTheStorage(t *testing.T) {
 	paused := kubevirtv1.VirtualMachineInstanceCondition{Type: kubevirtv1.VirtualMachineInstancePaused, Status: corev1.ConditionTrue, Reason: "PausedIOError"}
 	o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, paused)
 	g := quorum.Observe(o, observedAt)
-	require.Contains(t, g.Blocker(g.Members[1]), "paused after an I/O error; repair its storage")
+	require.Contains(t, g.CheckRestart(g.Members[1]).String(), "paused after an I/O error; repair its storage")
 	require.False(t, g.Members[0].Hangs())
 }
 
@@ -121,6 +121,6 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 		for _, change := range edits {
 			change(o)
 		}
-		require.Regexp(t, want, quorum.Observe(o, observedAt).NodeBlocker("host-1"))
+		require.Regexp(t, want, quorum.Observe(o, observedAt).CheckNode("host-1").String())
 	}
 }

@@ -79,6 +79,10 @@ func (g *Group) restartBlocker(m *Member) *blocker {
 	return b
 }
 
+// PhasesAllow reports whether the members' phases let m be taken down. The model checkers prove this part of the rule on
+// its own. It is not enough to take a member down: ask [Group.CheckRestart].
+func (g *Group) PhasesAllow(m *Member) bool { return g.phaseBlocker(m) == nil }
+
 // phaseBlocker is the quorum rule for the members.
 //
 // A failed check does not prove that etcd is down; it may be just the guest agent. So any running member may go only
@@ -146,7 +150,7 @@ func (g *Group) acceptsDowntime(b *blocker) bool {
 }
 
 func (g *Group) nextStartBlocker(m *Member) *blocker {
-	p := m.RestartProblem()
+	p := m.RestartProblem
 	if !p.Exists() {
 		return nil
 	}

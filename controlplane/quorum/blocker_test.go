@@ -73,7 +73,8 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 			change(o)
 		}
 		g := quorum.Observe(o, fixture.Started.Add(30*time.Minute))
-		reason, message := g.DrainBlocker()
+		reason, blocker := g.CheckNodes()
+		message := blocker.String()
 		require.Equal(t, c.reason, reason, name)
 		_, remedy, _ := strings.Cut(strings.Replace(message, "met: ", "; ", 1), "; ")
 		require.Contains(t, remedy, c.remedy, name)
@@ -81,8 +82,8 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 		var refusals []string
 		for _, m := range g.Members {
 			drains := quorum.Drains{Groups: []*quorum.Group{g}, Hosts: quorum.Hosts{m.Host: {Spec: corev1.NodeSpec{Unschedulable: true}}}}
-			if refusal := drains.Blocker(g, m); m.MayVote() {
-				require.Equal(t, g.NodeBlocker(m.Host), refusal, name)
+			if refusal := drains.Check(g, m).String(); m.MayVote() {
+				require.Equal(t, g.CheckNode(m.Host).String(), refusal, name)
 				refusals = append(refusals, refusal)
 			}
 		}
@@ -94,7 +95,7 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 func TestEveryPhaseThatBlocksHasARemedy(t *testing.T) {
 	for phase := range strings.FieldsSeq("Missing Off Pending Installing Stalled Starting Unhealthy Unknown Migrating Stopping") {
 		g := groupOf("Healthy Healthy " + phase)
-		require.Regexp(t, `; \w+`, g.Blocker(g.Members[0]), phase)
+		require.Regexp(t, `; \w+`, g.CheckRestart(g.Members[0]).String(), phase)
 	}
 }
 
@@ -105,16 +106,4 @@ func TestMembersThatShutDownTogetherHaveNotFailed(t *testing.T) {
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Equal(t, quorum.Stopped, g.State())
 	require.Zero(t, o.Hosts.Failed(g))
-}
-
-// Programs written against a release build members and groups with texts only.
-func TestReleasedTextsStillBlockAnEviction(t *testing.T) {
-	g := groupOf("Healthy Healthy Healthy")
-	g.Obstacle = "two PDBs"
-	require.Equal(t, "two PDBs", g.Blocker(g.Members[0]))
-	g.Members[0].Hindrance = "no disk"
-	require.Contains(t, g.Blocker(g.Members[0]), "cannot be restarted: no disk")
-	g.Members[1].Phase = v1alpha1.MemberUnhealthy
-	g.Members[1].Problem = "it hangs"
-	require.Contains(t, g.Refusal(g.Members[0]).String(), "is unhealthy: it hangs; ")
 }

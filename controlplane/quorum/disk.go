@@ -47,28 +47,28 @@ func (o *Objects) diskRemedy(m *Member) string {
 func (o *Objects) explainDisks(m *Member) {
 	if p := o.missingClaim(m); p.Exists() {
 		m.Unschedulable = false
-		m.SetProblem(p)
+		m.HealthProblem = p
 		return
 	}
 	if m.Evidence.Replacing {
 		return
 	}
 	faulty := m.Evidence.Faulty()
-	if m.healthProblem.Exists() {
+	if m.HealthProblem.Exists() {
 		// Whatever else keeps it from starting, it would come back without its data.
 		if faulty != nil && !m.MayVote() {
-			m.SetProblem(o.lostDisk(m, faulty))
+			m.HealthProblem = o.lostDisk(m, faulty)
 		}
 		return
 	}
 	// A restored disk matters only once the member runs.
 	isOnlyRestored := faulty == nil && !m.Evidence.NeedsVM && m.Evidence.RestoredDisk() != nil
 	if m.Evidence.Token != "" && !isOnlyRestored {
-		m.SetProblem(problem.New(problem.AwaitingConfirmation, "it waits for its VM or disks, or for a confirmation", "see the Progressing condition"))
+		m.HealthProblem = problem.New(problem.AwaitingConfirmation, "it waits for its VM or disks, or for a confirmation", "see the Progressing condition")
 		return
 	}
 	if faulty != nil {
-		m.SetProblem(o.lostDisk(m, faulty))
+		m.HealthProblem = o.lostDisk(m, faulty)
 	}
 }
 

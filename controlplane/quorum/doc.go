@@ -13,8 +13,7 @@
 // [Group.CheckNode] applies it to the members on a node, with any [Override]. [Drains.Check] decides an eviction, for which
 // the other control planes on the node count too.
 //
-// Earlier releases had only texts, and more terms. Their API remains as results: see released.go. A [Verdict] is the
-// stored result of a check of the target cluster.
+// A [Verdict] is the stored result of a check of the target cluster.
 //
 // Read first: [Observe], Group.restartBlocker, [Drains.Check].
 package quorum

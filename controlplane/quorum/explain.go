@@ -27,14 +27,16 @@ var phaseProblems = map[v1alpha1.MemberPhase]problem.Problem{
 
 // Cause returns why the member is not healthy. It is empty for a member that is healthy or leaving.
 func (m *Member) Cause() problem.Cause {
-	return cmp.Or(m.HealthProblem().Cause, phaseProblems[m.Phase].Cause)
+	return cmp.Or(m.HealthProblem.Cause, phaseProblems[m.Phase].Cause)
 }
 
 func (g *Group) nameOf(m *Member) string { return "member " + m.Name + " of " + g.Name }
 
 // Describe returns text such as "member b of prod is starting (for 40s): guest agent not connected". A zero now omits
 // the duration.
-func (g *Group) Describe(m *Member, now time.Time) string { return g.describe(m, m.Problem, now) }
+func (g *Group) Describe(m *Member, now time.Time) string {
+	return g.describe(m, m.HealthProblem.String(), now)
+}
 
 func (g *Group) describe(m *Member, detail string, now time.Time) string {
 	description := g.nameOf(m) + " is "
@@ -59,7 +61,7 @@ func (g *Group) describe(m *Member, detail string, now time.Time) string {
 
 // Explain returns the blocker of those that wait for m. Unlike the member's own problem, it always has a cause and a remedy.
 func (g *Group) Explain(m *Member, now time.Time) problem.Problem {
-	detail := g.describe(m, m.HealthProblem().Detail, now)
+	detail := g.describe(m, m.HealthProblem.Detail, now)
 	switch {
 	case m.Evicting:
 		return problem.New(problem.Evicting, detail, justWait)
@@ -74,7 +76,7 @@ func (g *Group) Explain(m *Member, now time.Time) problem.Problem {
 }
 
 func (g *Group) remedy(m *Member) string {
-	if own := m.HealthProblem().Remedy; own != "" {
+	if own := m.HealthProblem.Remedy; own != "" {
 		return own
 	}
 	if m.Phase == v1alpha1.MemberUnhealthy && m.failsGuestCheck() {
@@ -99,7 +101,7 @@ func (g *Group) guestRemedy(m *Member) string {
 	if m.targetCheck == targetReportsUp {
 		return "the target cluster reports it as ready, so " + repair
 	}
-	if p := m.RestartProblem(); p.Exists() {
+	if p := m.RestartProblem; p.Exists() {
 		return "a restart would not restore it: " + p.String()
 	}
 	if restarted := m.Evidence.Previous.RestartedInstance; restarted != "" && restarted != m.Instance {

@@ -31,10 +31,9 @@ type Group struct {
 	Budgets []string
 	// Budgeted is true if one of them lets only one member go at a time, which it does without the guard.
 	Budgeted bool
-	// Obstacle is the message that says why those PDBs block every eviction, or "".
-	Obstacle string
+	// PDBProblem is why those PDBs block every eviction.
+	PDBProblem problem.Problem
 
-	pdbProblem problem.Problem
 	// hasImage is true if new members need no installer.
 	hasImage bool
 	// isRolloutBusy is true while the controller reports that it is paused, or has a change to make or to be confirmed.

@@ -25,7 +25,7 @@ func TestRefusalByMemberPhases(t *testing.T) {
 	} {
 		g, words := groupOf(row), strings.Fields(row)
 		for i, m := range g.Members {
-			require.Equal(t, words[i][0] == '+', g.Refusal(m) == nil, "member %d of %s", i, row)
+			require.Equal(t, words[i][0] == '+', g.PhasesAllow(m), "member %d of %s", i, row)
 		}
 	}
 }
@@ -55,8 +55,8 @@ func TestAllowDowntimeAppliesOnlyWithoutAQuorumToLose(t *testing.T) {
 		"Healthy": true, "Healthy Off Off": true, "Healthy Healthy Off": false, "Healthy Off Pending": false, "Healthy Lost Lost": false, "Installing?": false,
 	} {
 		g := groupOf(row)
-		require.NotEmpty(t, g.Blocker(g.Members[0]), row)
+		require.NotZero(t, g.CheckRestart(g.Members[0]), row)
 		g.AllowDowntime = true
-		require.Equal(t, allowed, g.Blocker(g.Members[0]) == "", row)
+		require.Equal(t, allowed, !g.CheckRestart(g.Members[0]).Exists(), row)
 	}
 }

@@ -30,16 +30,16 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	}
 	if o.OutOfScope {
 		p := problem.New(problem.TargetOutOfScope, "its target cluster is not checked: "+outOfScope, addNamespace)
-		return &Verdict{Instance: m.Instance, Unknown: true, Parts: p}
+		return &Verdict{Instance: m.Instance, Unknown: true, Problem: p}
 	}
 	if o.haveVerdictsExpired(now) {
 		p := problem.New(problem.TargetCheckExpired, "the last target cluster health check is too old", "check that the controller runs and can update the VMs")
-		return &Verdict{Instance: m.Instance, Unknown: true, Parts: p}
+		return &Verdict{Instance: m.Instance, Unknown: true, Problem: p}
 	}
 	if verdict.Instance != m.Instance {
 		// With a verdict about an earlier VMI, the member is starting and not unknown.
 		p := problem.New(problem.TargetNotChecked, "waiting for the first target cluster health check", justWait)
-		return &Verdict{Unknown: verdict.Version == 0, Parts: p}
+		return &Verdict{Unknown: verdict.Version == 0, Problem: p}
 	}
 	return &verdict
 }
@@ -58,7 +58,7 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 
 	since, guestProblem := m.checkGuest(m.Agentless && isConnected)
 	m.Ready = since
-	m.SetProblem(guestProblem)
+	m.HealthProblem = guestProblem
 	if !isConnected {
 		return
 	}

@@ -28,8 +28,8 @@ type Member struct {
 	Host     string
 	// Started is when the guest started and Ready when it began to pass all checks. Each is zero until then.
 	Started, Ready time.Time
-	// Problem is the message of [Member.HealthProblem].
-	Problem string
+	// HealthProblem is the failing check, or why the member is not running.
+	HealthProblem problem.Problem
 	// Agent is true while the guest agent is connected.
 	Agent bool
 	// Agentless is true if its health rests on the target cluster alone. It persists in the status.
@@ -43,8 +43,8 @@ type Member struct {
 	Disc bool
 	// Evidence says what its disks may hold, and whether they are the ones that it ran on. [Observe] sets it.
 	Evidence *member.Evidence
-	// Hindrance is the message of [Member.RestartProblem].
-	Hindrance string
+	// RestartProblem is why a running member is not known to come back from a restart with its data.
+	RestartProblem problem.Problem
 	// Failing is true if the target cluster reports a problem with this VMI, or it is not ready during a migration.
 	// Unknown is true if the only problem is that the target cluster cannot be queried, or its answer is inconclusive.
 	Failing, Unknown bool
@@ -69,7 +69,6 @@ type Member struct {
 	// Since is when the phase began and Until when it expires. Each is zero if unknown.
 	Since, Until time.Time
 
-	healthProblem, restartProblem problem.Problem
 	// inTransit is true if the member is on its way back, although its phase alone does not say so.
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
@@ -84,23 +83,11 @@ type Member struct {
 	volumeAffinity *volumeAffinity
 }
 
-// HealthProblem returns the failing check, or why the member is not running.
-func (m *Member) HealthProblem() problem.Problem { return orText(m.healthProblem, m.Problem) }
-
-// RestartProblem returns why a running member is not known to come back from a restart with its data.
-func (m *Member) RestartProblem() problem.Problem { return orText(m.restartProblem, m.Hindrance) }
-
-// SetProblem sets the health problem and its message. It leaves the phase as it is.
-func (m *Member) SetProblem(p problem.Problem) {
-	m.healthProblem = p
-	m.Problem = p.String()
-}
-
 // fail records that a running member has failed a check, whatever the checks before it have found.
 func (m *Member) fail(p problem.Problem) {
 	m.Ready = time.Time{}
 	m.Unknown = false
-	m.SetProblem(p)
+	m.HealthProblem = p
 }
 
 // Timing holds the durations of [v1alpha1.Health].
@@ -122,10 +109,10 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	switch {
 	case m.Installer:
 		m.Installed = false
-		m.SetProblem(problem.New(problem.InstallerRunning, "booted from CD or network", ""))
+		m.HealthProblem = problem.New(problem.InstallerRunning, "booted from CD or network", "")
 		m.setInstallPhase(t, now)
 	case m.mayRunDisc(t):
-		m.SetProblem(cmp.Or(m.HealthProblem(), m.bootDoubt()))
+		m.HealthProblem = cmp.Or(m.HealthProblem, m.bootDoubt())
 		m.setInstallPhase(t, now)
 	case ready && !now.Before(stable):
 		m.Phase = v1alpha1.MemberHealthy
@@ -135,7 +122,7 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 	case ready:
 		m.Phase = v1alpha1.MemberStarting
 		m.Since = m.Ready
-		m.SetProblem(problem.New(problem.Stabilizing, "waiting for the "+t.Stabilization.String()+" stabilization period", ""))
+		m.HealthProblem = problem.New(problem.Stabilizing, "waiting for the "+t.Stabilization.String()+" stabilization period", "")
 		if !m.Installed {
 			m.setInstallPhase(t, now)
 		}

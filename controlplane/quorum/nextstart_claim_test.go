@@ -22,7 +22,7 @@ func TestMemberIsNotRestartedOntoAClaimThatIsBeingDeleted(t *testing.T) {
 	next.Domain.Devices.Disks = append(next.Domain.Devices.Disks, kubevirtv1.Disk{Name: "data"})
 	blocker := func() string {
 		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
-		return g.Blocker(g.Members[0])
+		return g.CheckRestart(g.Members[0]).String()
 	}
 	const want = "its next start needs PersistentVolumeClaim added, which is missing or being deleted"
 	require.Contains(t, blocker(), want)
@@ -39,7 +39,7 @@ func TestRemedyForAHangNamesNoRestartThatWouldLoseTheDisk(t *testing.T) {
 	o.Instances[0].Status.Conditions = nil
 	blocker := func() string {
 		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
-		return g.Blocker(g.Members[1])
+		return g.CheckRestart(g.Members[1]).String()
 	}
 	require.Contains(t, blocker(), "restart it with")
 
@@ -54,5 +54,5 @@ func TestUnmanagedMemberWhoseDiskIsBeingDeletedCanBeGivenUpWithAnOverride(t *tes
 	o.Plane = nil
 	o.Claims["prod-0-root"].DeletionTimestamp = new(metav1.NewTime(fixture.Started))
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
-	require.Contains(t, g.Blocker(g.Members[0]), "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod --reason TEXT`")
+	require.Contains(t, g.CheckRestart(g.Members[0]).String(), "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod --reason TEXT`")
 }

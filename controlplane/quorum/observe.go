@@ -70,8 +70,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o.restoreStatus(m)
 		o.setVolumeAffinity(m)
 		o.setHealth(g, m, timing)
-		m.restartProblem = o.checkNextStart(g, m)
-		m.Hindrance = m.restartProblem.String()
+		m.RestartProblem = o.checkNextStart(g, m)
 		m.Override = g.overrideOn(o.Hosts[m.Host], now)
 		if m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
@@ -95,7 +94,7 @@ func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 	case m.Phase == v1alpha1.MemberMigrating:
 		m.checkMigration(verdict)
 	case m.Unschedulable:
-		m.SetProblem(o.placementProblem(g, m))
+		m.HealthProblem = o.placementProblem(g, m)
 	}
 	m.UpdatePhase(timing, now)
 	m.Evidence.SetInstalled(m.Installed)
@@ -103,7 +102,7 @@ func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 	if o.hasLeftEtcd(m) {
 		m.Phase = v1alpha1.MemberLeaving
 		m.Unschedulable = false
-		m.SetProblem(problem.None)
+		m.HealthProblem = problem.None
 	}
 	g.setHungSince(m)
 	o.checkTransit(g, m, timing.Start)

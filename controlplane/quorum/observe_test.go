@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -171,7 +172,7 @@ func TestOrphanedSurplusMemberThatHasLeftEtcdDoesNotVote(t *testing.T) {
 		o.Machines[i].OwnerReferences, o.Machines[i].Annotations[markers.LeftEtcd] = nil, "true"
 	}
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
-	require.Contains(t, g.Blocker(g.Members[0]), "prod has no member to spare")
+	require.Equal(t, problem.NoMemberToSpare, g.CheckRestart(g.Members[0]).Cause)
 }
 
 func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing.T) {
@@ -186,7 +187,7 @@ func TestRefusalNamesTheRemedyForAMemberThatCannotStartWithoutItsDisk(t *testing
 			o.Plane = nil
 		}
 		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
-		require.Equal(t, "member prod-0 of prod is pending: its PersistentVolumeClaim restored does not exist; "+want, g.Blocker(g.Members[1]))
+		require.Equal(t, "member prod-0 of prod is pending: its PersistentVolumeClaim restored does not exist; "+want, g.CheckRestart(g.Members[1]).String())
 	}
 }
 
@@ -202,20 +203,20 @@ func TestRefusalDoesNotAskForANodeThatLocalDisksCouldNotUse(t *testing.T) {
 			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: scheduler}},
 		}
 		g := quorum.Observe(o, now)
-		require.Contains(t, g.Blocker(g.Members[1]), want)
+		require.Contains(t, g.CheckRestart(g.Members[1]).String(), want)
 
 		o.Hosts["host-0"].Spec.Unschedulable = true
 		g = quorum.Observe(o, now)
-		require.Contains(t, g.Blocker(g.Members[1]), "kubectl uncordon host-0")
+		require.Contains(t, g.CheckRestart(g.Members[1]).String(), "kubectl uncordon host-0")
 	}
 }
 
 func TestUnsatisfiablePDBIsDetected(t *testing.T) {
 	for _, minAvailable := range []*intstr.IntOrString{nil, new(intstr.FromString("60%")), new(intstr.FromInt(3))} {
 		o := fixture.ControlPlane("cp1")
-		require.Empty(t, quorum.Observe(o, fixture.Started).Obstacle)
+		require.Zero(t, quorum.Observe(o, fixture.Started).PDBProblem)
 		o.Budgets[0].Spec.MinAvailable = minAvailable
-		require.Contains(t, quorum.Observe(o, fixture.Started).Obstacle, "prod can never be met")
+		require.Equal(t, problem.PDBUnsatisfiable, quorum.Observe(o, fixture.Started).PDBProblem.Cause)
 	}
 }
 
@@ -236,7 +237,7 @@ func TestRunningClonesDoNotMakeAQuorum(t *testing.T) {
 	}
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.True(t, g.Member("copy-1").Healthy())
-	require.Contains(t, g.Blocker(g.Member("prod-0")), "no member to spare")
+	require.Equal(t, problem.NoMemberToSpare, g.CheckRestart(g.Member("prod-0")).Cause)
 
 	o.Instances = o.Instances[1:]
 	require.Equal(t, quorum.Lost, quorum.Observe(o, fixture.Started.Add(time.Hour)).State())
@@ -246,7 +247,7 @@ func TestISOOnLocalStorageIsNamedAsTheObstacle(t *testing.T) {
 	o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
 	next := &o.Machines[0].Spec.Template.Spec
 	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}})
-	blocker := func() string { g := quorum.Observe(o, now); return g.Blocker(g.Members[0]) }
+	blocker := func() string { g := quorum.Observe(o, now); return g.CheckRestart(g.Members[0]).String() }
 	o.PinnedClaims = map[string]bool{"iso": true}
 	require.Empty(t, blocker(), "without a spare node the member waits for its own")
 	o.Hosts["host-3"] = fixture.Host(3)
@@ -256,7 +257,7 @@ func TestISOOnLocalStorageIsNamedAsTheObstacle(t *testing.T) {
 
 	o.PinnedClaims["prod-0-root"] = false
 	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}}}
-	require.Contains(t, quorum.Observe(o, now).Members[0].Problem, "no node is available, because its ISO is on node-local storage")
+	require.Contains(t, quorum.Observe(o, now).Members[0].HealthProblem.Detail, "no node is available, because its ISO is on node-local storage")
 }
 
 func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {
@@ -277,7 +278,7 @@ func TestTargetClusterBlocksTheOtherMembers(t *testing.T) {
 			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q,%s}`, o.Instances[i].UID, verdict)
 		}
 		g := quorum.Observe(o, fixture.Started.Add(2*time.Hour))
-		require.Contains(t, g.Blocker(g.Members[1]), want+"; ")
+		require.Contains(t, g.CheckRestart(g.Members[1]).String(), want+"; ")
 		require.Empty(t, g.Unverified)
 	}
 }

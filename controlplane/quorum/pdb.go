@@ -31,7 +31,7 @@ func (o *Objects) checkPDBs(g *Group) {
 		have := pdb.Spec.MinAvailable
 		isInteger := have != nil && have.Type == intstr.Int
 		if !isInteger || have.IntValue() > want {
-			g.pdbProblem = problem.New(problem.PDBUnsatisfiable,
+			g.PDBProblem = problem.New(problem.PDBUnsatisfiable,
 				"PodDisruptionBudget "+pdb.Name+" can never be met", fmt.Sprintf("set minAvailable to the integer %d", want))
 		}
 		keepsAllButOne := have != nil && have.IntValue() >= want
@@ -42,9 +42,8 @@ func (o *Objects) checkPDBs(g *Group) {
 	slices.Sort(g.Budgets)
 	if len(g.Budgets) > 1 {
 		detail := fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails", strings.Join(g.Budgets, " and "), g.Name)
-		g.pdbProblem = problem.New(problem.SeveralPDBs, detail, "keep only one")
+		g.PDBProblem = problem.New(problem.SeveralPDBs, detail, "keep only one")
 	}
-	g.Obstacle = g.pdbProblem.String()
 }
 
 // isProbedBy reports whether a PDB with this selector sees the readiness of every guest. Without a probe, a pod is ready
@@ -67,7 +66,7 @@ func launcherLabels(g *Group, m *Member) labels.Set {
 }
 
 func (g *Group) pdbBlocker() *blocker {
-	return g.blockedBy(v1alpha1.ReasonDisruptionBudget, orText(g.pdbProblem, g.Obstacle))
+	return g.blockedBy(v1alpha1.ReasonDisruptionBudget, g.PDBProblem)
 }
 
 // BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. The PDB counts only

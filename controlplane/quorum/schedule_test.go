@@ -44,7 +44,7 @@ func memberOf(g *quorum.Group, vmi types.UID) *quorum.Member {
 func currentGuard(s *schedule, r request) func() bool {
 	lease, own := s.lease, s.Read(r.plane)
 	m := memberOf(own, r.vmi)
-	if m == nil || own.Refusal(m) != nil {
+	if m == nil || !own.PhasesAllow(m) {
 		return nil
 	}
 	drains, admissions := quorum.Drains{Groups: []*quorum.Group{own}, Hosts: s.Hosts}, lease.Current(s.Now())
@@ -54,7 +54,7 @@ func currentGuard(s *schedule, r request) func() bool {
 			drains.Groups = append(drains.Groups, g)
 		}
 	}
-	if admissions.Mark(drains.Groups); drains.Blocker(own, m) != "" {
+	if admissions.Mark(drains.Groups); drains.Check(own, m).Exists() {
 		return nil
 	}
 	admissions[r.vmi] = s.Now()
@@ -73,7 +73,7 @@ func releasedGuard(s *schedule, r request) func() bool {
 	g, _ := s.Watch(r.plane)
 	admissions := s.remembered[r.replica].Current(s.Now())
 	admissions.Mark([]*quorum.Group{g})
-	if m := memberOf(g, r.vmi); m == nil || g.Refusal(m) != nil {
+	if m := memberOf(g, r.vmi); m == nil || !g.PhasesAllow(m) {
 		return nil
 	}
 	admissions[r.vmi] = s.Now()

@@ -27,7 +27,7 @@ func checkOf(verdict *Verdict, m *Member) targetCheck {
 		return targetNotConnected
 	case !verdict.problem().Exists():
 		return targetReportsUp
-	case !verdict.findsFault(m.Instance) || verdict.Parts.Cause == problem.TargetNotWatchedYet:
+	case !verdict.findsFault(m.Instance) || verdict.Problem.Cause == problem.TargetNotWatchedYet:
 		return targetHasNoResult
 	case verdict.Inconclusive:
 		return targetDoubts

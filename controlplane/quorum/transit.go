@@ -44,12 +44,12 @@ func (o *Objects) checkTransit(g *Group, m *Member, timeout time.Duration) {
 		o.checkPending(g, m, timeout)
 	case v1alpha1.MemberStopping:
 		if !m.waitsUntil(m.endOfGracePeriod(now).Add(timeout), now) {
-			m.SetProblem(problem.New(problem.StopTimeout, "it has not stopped within "+timeout.String()+" after its grace period", m.whereToLook()))
+			m.HealthProblem = problem.New(problem.StopTimeout, "it has not stopped within "+timeout.String()+" after its grace period", m.whereToLook())
 		}
 	case v1alpha1.MemberMigrating:
 		// Like an import, the copy of a disk takes as long as its size demands.
 		if m.Evidence.Copying() == nil && !m.waitsUntil(o.migrationStart(m, now).Add(timeout), now) {
-			m.SetProblem(problem.New(problem.MigrationTimeout, "its migration has not finished within "+timeout.String(), "see the Events of its VMI"))
+			m.HealthProblem = problem.New(problem.MigrationTimeout, "its migration has not finished within "+timeout.String(), "see the Events of its VMI")
 		}
 	case v1alpha1.MemberInstalling:
 		// This phase and the next cannot show that the guest has only just started.
@@ -76,14 +76,14 @@ func (o *Objects) checkPending(g *Group, m *Member, timeout time.Duration) {
 		m.Until = sooner(m.Until, o.Hosts.nextRebootDeadline(g, m))
 		return
 	}
-	if p := cmp.Or(m.healthProblem, m.awaitedUserData(), o.importProblem(m)); p.Exists() {
-		m.SetProblem(p)
+	if p := cmp.Or(m.HealthProblem, m.awaitedUserData(), o.importProblem(m)); p.Exists() {
+		m.HealthProblem = p
 		m.inTransit = p.Cause == problem.DiskImporting
 		return
 	}
 	m.inTransit = m.waitsUntil(o.pendingSince(m, g.observedAt).Add(timeout), g.observedAt)
 	if !m.inTransit {
-		m.SetProblem(problem.New(problem.StartTimeout, "it has not started within "+timeout.String(), m.whereToLook()))
+		m.HealthProblem = problem.New(problem.StartTimeout, "it has not started within "+timeout.String(), m.whereToLook())
 	}
 }
 

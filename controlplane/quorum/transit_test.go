@@ -65,16 +65,17 @@ func TestMemberIsOnItsWayOnlyForALimitedTime(t *testing.T) {
 					o.Plane = nil
 				}
 				deadline := observedAt.Add(c.limit)
-				reason, message := quorum.Observe(o, deadline).DrainBlocker()
+				reason, blocker := quorum.Observe(o, deadline).CheckNodes()
+				message := blocker.String()
 				require.Equal(t, v1alpha1.ReasonMemberUnavailable, reason)
 				require.Contains(t, message, c.message)
 
 				overrideAllNodes(o)
 				before := quorum.Observe(o, deadline.Add(-time.Second))
-				require.Contains(t, before.NodeBlocker("host-1"), "wait until it is healthy")
+				require.Contains(t, before.CheckNode("host-1").String(), "wait until it is healthy")
 				require.Equal(t, deadline, before.Until())
 				after := quorum.Observe(o, deadline)
-				require.Empty(t, after.NodeBlocker("host-1"))
+				require.Zero(t, after.CheckNode("host-1"))
 				require.False(t, o.Hosts.Drained(after, after.Members[0]), "maintenance no longer explains it")
 			})
 		}
@@ -85,7 +86,7 @@ func TestWaitForANodeUnderMaintenanceHasNoLimit(t *testing.T) {
 	o := withPendingMember()
 	cordon("host-0")(o)
 	overrideAllNodes(o)
-	reason, _ := quorum.Observe(o, observedAt.AddDate(1, 0, 0)).DrainBlocker()
+	reason, _ := quorum.Observe(o, observedAt.AddDate(1, 0, 0)).CheckNodes()
 	require.Equal(t, v1alpha1.ReasonMemberRestarting, reason)
 }
 
@@ -93,7 +94,7 @@ func TestRefusalNamesTheMissingUserDataOfAPendingMember(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	podNeverStarts(o)
 	o.Plane.Status.Members[0].UserDataProblem = "its user data Secret data does not exist"
-	require.Contains(t, quorum.Observe(o, observedAt).NodeBlocker("host-1"), "Secret data does not exist; create it again")
+	require.Contains(t, quorum.Observe(o, observedAt).CheckNode("host-1").String(), "Secret data does not exist; create it again")
 }
 
 func TestSemicolonInAMessageOfKubeVirtRemovesNoRemedy(t *testing.T) {
@@ -102,5 +103,5 @@ func TestSemicolonInAMessageOfKubeVirtRemovesNoRemedy(t *testing.T) {
 	o.Instances[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{
 		{Type: kubevirtv1.VirtualMachineInstanceSynchronized, Status: corev1.ConditionFalse, Message: "denied; exceeded quota"},
 	}
-	require.Contains(t, quorum.Observe(o, observedAt).NodeBlocker("host-1"), "exceeded quota; see the Events")
+	require.Contains(t, quorum.Observe(o, observedAt).CheckNode("host-1").String(), "exceeded quota; see the Events")
 }

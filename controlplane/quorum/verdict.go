@@ -2,12 +2,14 @@ package quorum
 
 import (
 	"encoding/json"
+	"regexp"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -18,15 +20,13 @@ type Verdict struct {
 	Version int `json:"v"`
 	// Instance is the VMI that was checked. The verdict does not apply to a later one.
 	Instance types.UID `json:"instance,omitempty"`
-	// Problem is empty if the target's API server and the member's etcd are healthy.
-	Problem string `json:"problem,omitempty"`
-	// Parts has the cause, detail and remedy of which Problem is the message. Earlier releases have not stored it.
-	Parts problem.Problem `json:"parts,omitzero"`
+	// Problem is zero if the target's API server and the member's etcd are healthy.
+	Problem problem.Problem `json:"parts,omitzero"`
 	// Unknown is true if the target cluster could not be queried. Problem says why.
 	Unknown bool `json:"unknown,omitempty"`
 	// Inconclusive is true if the target cluster answered, but Problem does not show that this member is down.
 	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Limited is true if the connection lacks the permissions for some checks, as one of an earlier release does.
+	// Limited is true if the connection lacks the permissions for some checks, as one made by cec4f179 or earlier does.
 	Limited bool `json:"limited,omitempty"`
 	// NotConnected is true if the kubeconfig Secret has never existed, as before an installation. Problem says so.
 	NotConnected bool `json:"notConnected,omitempty"`
@@ -40,8 +40,24 @@ type Verdict struct {
 	Left int64 `json:"left,omitempty"`
 	// OtherNodes is the same for all members. It is zero if the target cluster could not be queried.
 	OtherNodes OtherNodes `json:"otherNodes,omitzero"`
-	// Since is when Instance or Problem last changed.
+	// Since is when Instance or the message of Problem last changed.
 	Since time.Time `json:"since"`
+	// SecretVersion is the resourceVersion of the kubeconfig Secret that the check used.
+	SecretVersion string `json:"secretVersion,omitempty"`
+	// OldBoot is true if BootID was already seen before this VMI existed.
+	OldBoot bool `json:"oldBoot,omitempty"`
+	// WasConnected is true in an Unknown verdict if the target cluster has answered before.
+	WasConnected bool `json:"wasConnected,omitempty"`
+
+	// predatesWasConnected is true in an Unknown verdict of 8442723, which did not record that.
+	predatesWasConnected bool
+}
+
+// encodedVerdict repeats the problem as text. Releases up to a2c89964 stored only that, and 81e7ac00 takes a verdict
+// without it for a good one, so a rollback needs it too.
+type encodedVerdict struct {
+	Verdict
+	Message string `json:"problem,omitempty"`
 }
 
 // VerdictVersion is the format version of [Verdict].
@@ -49,15 +65,41 @@ const VerdictVersion = 1
 
 // VerdictOf returns the VM's verdict, or the zero value if vm is nil or has no valid one.
 func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
-	var v Verdict
-	if vm == nil || json.Unmarshal([]byte(vm.Annotations[markers.TargetHealth]), &v) != nil || v.Version != VerdictVersion {
+	var stored encodedVerdict
+	if vm == nil || json.Unmarshal([]byte(vm.Annotations[markers.TargetHealth]), &stored) != nil || stored.Version != VerdictVersion {
 		return Verdict{}
+	}
+	v := stored.Verdict
+	if !v.Problem.Exists() {
+		v.Problem = problem.FromText(stored.Message)
+	}
+	if unreadableSecret.MatchString(stored.Message) {
+		v.Unknown = true
+		v.predatesWasConnected = true
 	}
 	return v
 }
 
+// unreadableSecret matches what 8442723 stored if the kubeconfig Secret was missing or could not be read. It set no flag
+// for that, so the verdict looks like the target cluster's answer.
+var unreadableSecret = regexp.MustCompile(`^the target's Secret \S+ cannot be read \(`)
+
+// Encode returns the value of the annotation.
+func (v Verdict) Encode() string {
+	return record.Encode(encodedVerdict{Verdict: v, Message: v.Problem.String()})
+}
+
+// WasEverAnswered reports whether the target cluster has answered for the member, in this verdict or an earlier one.
+func (v Verdict) WasEverAnswered(m *Member) bool {
+	// Under 8442723, a member with a target became installed only once that had answered.
+	if v.predatesWasConnected {
+		return m.Installed
+	}
+	return v.isAnswer() || v.WasConnected
+}
+
 // problem returns what the target cluster has found. Whoever may edit the VM can choose its texts.
-func (v *Verdict) problem() problem.Problem { return printable(orText(v.Parts, v.Problem)) }
+func (v *Verdict) problem() problem.Problem { return printable(v.Problem) }
 
 func printable(p problem.Problem) problem.Problem {
 	return problem.New(problem.Cause(text.Excerpt(string(p.Cause))), text.Excerpt(p.Detail), text.Excerpt(p.Remedy))

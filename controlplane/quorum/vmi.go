@@ -21,7 +21,7 @@ func (o *Objects) observeMember(m *Member) {
 	if m.VMI == nil || m.VMI.IsFinal() {
 		m.Phase = phaseWithoutVMI(m.VM)
 		if m.Phase == v1alpha1.MemberPending {
-			m.SetProblem(vmProblem(m.VM))
+			m.HealthProblem = vmProblem(m.VM)
 		}
 		return
 	}
@@ -34,7 +34,7 @@ func (o *Objects) observeMember(m *Member) {
 	switch {
 	case m.Host != "" && !o.Hosts.Ready(m.Host):
 		m.Phase = v1alpha1.MemberLost
-		m.SetProblem(problem.New(problem.NodeLost, "its node "+m.Host+" is not ready", o.Hosts.FreeMembers(m.Host)))
+		m.HealthProblem = problem.New(problem.NodeLost, "its node "+m.Host+" is not ready", o.Hosts.FreeMembers(m.Host))
 	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:
@@ -135,7 +135,7 @@ func (m *Member) setPending() {
 
 	synchronized := condition(m.VMI, kubevirtv1.VirtualMachineInstanceSynchronized)
 	if synchronized.Status == corev1.ConditionFalse && synchronized.Message != "" {
-		m.SetProblem(problem.New(problem.VMIFailure, text.Excerpt(synchronized.Message), "see the Events of its VMI"))
+		m.HealthProblem = problem.New(problem.VMIFailure, text.Excerpt(synchronized.Message), "see the Events of its VMI")
 	}
 }
 

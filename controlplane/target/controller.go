@@ -2,7 +2,6 @@ package target
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -175,21 +174,18 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 
 // storeVerdict writes a changed verdict. A failed write is retried by the next poll, without backoff.
 func (r *reconciler) storeVerdict(ctx context.Context, m *quorum.Member, p *poll) error {
-	next := p.recordFor(m)
-	if m.VM == nil || next == recordOf(m.VM) {
+	next := p.verdictFor(m)
+	if m.VM == nil || next == quorum.VerdictOf(m.VM) {
 		return nil
 	}
-	text, err := json.Marshal(next)
+	err := r.annotate(ctx, m.VM, next.Encode())
 	if err == nil {
-		err = r.annotate(ctx, m.VM, string(text))
-	}
-	if err == nil {
-		r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", next.Problem, "updating", next.Updating, "err", errors.Unwrap(p.err))
+		r.logger.Info("target health changed", "namespace", m.VM.Namespace, "member", m.Name, "problem", next.Problem.String(), "updating", next.Updating, "err", errors.Unwrap(p.err))
 	}
 	return err
 }
 
-// annotate stores an encoded record, or removes it if text is empty.
+// annotate stores an encoded verdict, or removes it if text is empty.
 func (r *reconciler) annotate(ctx context.Context, vm *kubevirtv1.VirtualMachine, text string) error {
 	r.hostingCalls.acquire()
 	defer r.hostingCalls.release()

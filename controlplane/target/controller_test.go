@@ -23,6 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -87,7 +88,9 @@ func (s *testEnv) verdicts() (all []quorum.Verdict) {
 	var vms kubevirtv1.VirtualMachineList
 	require.NoError(s, s.client.List(s.Context(), &vms))
 	for i := range vms.Items {
-		all = append(all, quorum.VerdictOf(&vms.Items[i]))
+		verdict := quorum.VerdictOf(&vms.Items[i])
+		verdict.SecretVersion = "" // it says nothing about the target cluster
+		all = append(all, verdict)
 	}
 	return all
 }
@@ -148,7 +151,7 @@ func TestFailedQueryIsUnknown(t *testing.T) {
 			v := s.verdicts()[0]
 			require.True(t, v.Unknown, problem)
 			require.False(t, v.NotConnected, problem)
-			require.Contains(t, v.Problem, problem)
+			require.Contains(t, v.Problem.String(), problem)
 		}
 	}
 }
@@ -162,15 +165,15 @@ func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
 		v := s.verdicts()[0]
 		require.True(t, v.NotConnected)
 		require.False(t, v.Unknown)
-		require.NotEmpty(t, v.Problem, "earlier releases read only this field")
+		require.Equal(t, problem.TargetQueryFailed, v.Problem.Cause)
 	}
 }
 
-func TestReleasedVerdictOfMissingSecretIsNotConnectedUnlessInstalled(t *testing.T) {
+func TestMissingSecretAsStoredBy8442723IsNotConnectedUnlessInstalled(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Status.Members[0].Installed = false
 		for i := range o.Machines {
-			metav1.SetMetaDataAnnotation(&o.Machines[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"failed to read target kubeconfig Secret reader (NotFound)"}`)
+			metav1.SetMetaDataAnnotation(&o.Machines[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"the target's Secret reader cannot be read (NotFound)"}`)
 		}
 	})
 	require.NoError(t, s.client.Delete(t.Context(), s.secret()))
@@ -187,13 +190,13 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestEnv(t)
-			require.Empty(t, s.verdicts()[0].Problem)
+			require.Zero(t, s.verdicts()[0].Problem)
 			s.stopFirstMember()
 			between(s)
 			s.startFirstMember("second")
 			for _, target := range []responses{s.target, nil, withFirstNode("", "", ""), withFirstNode("", "", "first")} {
 				s.target = target
-				require.NotEmpty(t, s.verdicts()[0].Problem)
+				require.NotZero(t, s.verdicts()[0].Problem)
 			}
 			s.target = withFirstNode("", "", "second")
 			v := s.verdicts()[0]
@@ -207,9 +210,9 @@ func TestOldBootIDDoesNotBlockForEver(t *testing.T) {
 	s.verdicts()
 	s.stopFirstMember()
 	s.startFirstMember("second")
-	require.Contains(t, s.verdicts()[0].Problem, "has not reported since the VM restarted")
+	require.Contains(t, s.verdicts()[0].Problem.String(), "has not reported since the VM restarted")
 	s.time = s.time.Add(10 * time.Minute)
-	require.Empty(t, s.verdicts()[0].Problem)
+	require.Zero(t, s.verdicts()[0].Problem)
 }
 
 func TestNodeWithoutBootIDIsNotHeldBack(t *testing.T) {
@@ -218,7 +221,7 @@ func TestNodeWithoutBootIDIsNotHeldBack(t *testing.T) {
 	s.verdicts()
 	s.stopFirstMember()
 	s.startFirstMember("second")
-	require.Empty(t, s.verdicts()[0].Problem)
+	require.Zero(t, s.verdicts()[0].Problem)
 }
 
 func TestDeclaredMemberIsSeenToLeaveEtcd(t *testing.T) {

@@ -3,5 +3,5 @@
 //
 // It may import quorum and hosting.
 //
-// Read first: [AddTo], scheduler, cluster.readState, snapshot.signals, livenessCheck.observe, poll.recordFor, leaseWriter.
+// Read first: [AddTo], scheduler, cluster.readState, snapshot.signals, livenessCheck.observe, poll.verdictFor, leaseWriter.
 package target

@@ -74,9 +74,6 @@ func FuzzAnnotationsFailClosed(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		meta := metav1.ObjectMeta{Annotations: map[string]string{markers.TargetHealth: text, markers.Override: text, markers.Replacing: text}}
 		vm := &kubevirtv1.VirtualMachine{ObjectMeta: meta}
-		if stored := recordOf(vm); stored.Version != 0 {
-			require.Equal(t, stored.Verdict, quorum.VerdictOf(vm), "the writer and the readers must agree")
-		}
 		if verdict := quorum.VerdictOf(vm); verdict.Version != quorum.VerdictVersion || !json.Valid([]byte(text)) {
 			require.Zero(t, verdict)
 		}

@@ -43,12 +43,12 @@ func TestVerdictExpiresAtOnceIfItCannotBeReplaced(t *testing.T) {
 	s.verdicts()
 	require.True(t, s.isCurrent(w), "the stored verdicts are still right")
 	s.target = s.target.with("cluster", etcdStatus("2 of 3 members are available, prod-0 is unhealthy"))
-	require.Empty(t, s.verdicts()[0].Problem)
+	require.Zero(t, s.verdicts()[0].Problem)
 	require.False(t, s.isCurrent(w))
 	require.False(t, s.isCurrent(s.electLeader()), "a new leader knows no better")
 
 	w, s.patchErr = s.electLeader(), nil
-	require.NotEmpty(t, s.settle(s.target)[0].Problem)
+	require.NotZero(t, s.settle(s.target)[0].Problem)
 	require.True(t, s.isCurrent(w))
 }
 

@@ -39,7 +39,7 @@ func TestVerdictsOutsideTheNamespacesAreStaleUntilTheyAreReplaced(t *testing.T) 
 	w = s.electLeader()
 	require.False(t, s.isOutOfScope(w))
 	require.False(t, s.isCurrent(w), "the new leader has not polled yet")
-	require.NotEmpty(t, s.verdicts()[0].Problem)
+	require.NotZero(t, s.verdicts()[0].Problem)
 	require.True(t, s.isCurrent(w))
 }
 

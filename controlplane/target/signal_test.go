@@ -54,7 +54,7 @@ func summarize(verdicts []quorum.Verdict) string {
 	var words []string
 	for _, v := range verdicts {
 		switch {
-		case v.Problem == "":
+		case !v.Problem.Exists():
 			words = append(words, "good")
 		case v.Unknown || v.Inconclusive:
 			words = append(words, "unknown")
@@ -109,7 +109,7 @@ func TestStaleAndFalseSignalsAreNoEvidence(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			verdicts := newTestEnv(t).settle(c.target)
 			require.Equal(t, c.want, summarize(verdicts))
-			require.Contains(t, verdicts[0].Problem, c.problem)
+			require.Contains(t, verdicts[0].Problem.String(), c.problem)
 		})
 	}
 }

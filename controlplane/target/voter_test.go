@@ -85,10 +85,11 @@ func TestFailingNodeThatIsNoMemberHoldsDrainsBackUnlessItIsShownNotToVote(t *tes
 			g := s.observe()
 			require.Equal(t, 3, g.Count((*quorum.Member).Healthy))
 			require.Empty(t, g.Unverified)
-			reason, message := g.DrainBlocker()
+			reason, blocker := g.CheckNodes()
+			message := blocker.String()
 			require.Equal(t, c.reason, reason)
 			require.Equal(t, reason != free, strings.Contains(message, "Node old "), message)
-			require.Equal(t, message, g.Blocker(g.Members[1]))
+			require.Equal(t, message, g.CheckRestart(g.Members[1]).String())
 			isNonVoter := reason == free && g.OtherNodes.Working == 0
 			require.Equal(t, isNonVoter, g.OtherNodes.Warning.Exists())
 
@@ -103,12 +104,12 @@ func TestMemberThatIsCertainlyDownCanBeRestartedBesideDeadVoters(t *testing.T) {
 	s := newTestEnv(t, withoutAgents(0))
 	s.settle(twoDead)
 	g := s.observe()
-	require.Contains(t, g.Blocker(g.Members[0]), "remove it from etcd and delete its Node", "its etcd still works")
+	require.Contains(t, g.CheckRestart(g.Members[0]).String(), "remove it from etcd and delete its Node", "its etcd still works")
 
 	s.settle(twoDead.with("leases", apiServerLeases("old", "NOW")))
 	g = s.observe()
 	require.True(t, g.Members[0].Hangs())
-	require.Empty(t, g.Blocker(g.Members[0]))
+	require.Zero(t, g.CheckRestart(g.Members[0]))
 }
 
 // withSurplusMember adds prod-3, which is off.
@@ -130,7 +131,7 @@ func TestDrainsWaitFromTheMomentThatAMemberLeavesUntilItsNodeIsDeleted(t *testin
 	require.False(t, s.observe().DisruptionAllowed(), "before the next check")
 
 	s.verdicts()
-	require.Contains(t, s.observe().NodeBlocker("host-0"), "Node prod-3 ")
+	require.Contains(t, s.observe().CheckNode("host-0").String(), "Node prod-3 ")
 	require.Equal(t, quorum.Held, s.observe().State())
 
 	s.settle(kubeadm)
@@ -204,7 +205,7 @@ func TestQuorumIsNotLostWhileTheTargetClusterShowsThatItWorks(t *testing.T) {
 			g := s.observe()
 			require.Equal(t, c.state, g.State())
 			for _, m := range g.Members {
-				require.Equal(t, m.MayVote(), g.Blocker(m) != "", "no drain is permitted")
+				require.Equal(t, m.MayVote(), g.CheckRestart(m).Exists(), "no drain is permitted")
 			}
 		})
 	}
@@ -238,5 +239,5 @@ func TestRemedyForAStoppedAgentBesideAWorkingEtcdIsToStartIt(t *testing.T) {
 	s := newTestEnv(t, withoutAgents(0, 1))
 	s.settle(kubeadm)
 	require.Equal(t, "member prod-0 of prod is unhealthy: guest agent not connected; its etcd works, so start qemu-guest-agent in the guest",
-		s.observe().NodeBlocker("host-2"))
+		s.observe().CheckNode("host-2").String())
 }

@@ -87,7 +87,7 @@ func (s *scope) placed() metav1.Condition {
 	var hosts []string
 	for _, m := range s.group.Members {
 		if m.Host == "" {
-			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.HealthProblem().Detail, ": "))
+			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.HealthProblem.Detail, ": "))
 		}
 		hosts = append(hosts, m.Host)
 	}
@@ -108,9 +108,9 @@ func (s *scope) placementAdvice(m *quorum.Member) string {
 		return "if other pods have taken its room, set spec.priorityClassName to a class that preempts"
 	}
 	if m.Cause() == problem.NoNode {
-		return m.HealthProblem().Remedy
+		return m.HealthProblem.Remedy
 	}
-	return m.Problem
+	return m.HealthProblem.String()
 }
 
 func (s *scope) installing() metav1.Condition {

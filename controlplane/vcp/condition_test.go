@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -49,7 +50,7 @@ func TestAvailabilityIsUnknownWhileTheTargetCannotBeQueried(t *testing.T) {
 	s.report(quorum.Verdict{})
 	s.requireCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
 	s.warnings()
-	s.report(quorum.Verdict{Unknown: true, Problem: "the token has expired"})
+	s.report(quorum.Verdict{Unknown: true, Problem: problem.FromText("the token has expired")})
 	require.Contains(t, s.requireCondition(v1alpha1.Available, "Unknown", "Unknown"), "the token has expired")
 	require.Contains(t, s.warnings(), "MemberUnknown member prod-0")
 }

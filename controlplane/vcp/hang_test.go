@@ -63,7 +63,7 @@ func TestTimeWithWorkingEtcdDoesNotCountAsAHang(t *testing.T) {
 	s.pass(2 * time.Hour)
 	modify(s, "prod-0", func(vm *kubevirtv1.VirtualMachine) {
 		verdict := quorum.VerdictOf(vm)
-		verdict.Problem = "down"
+		verdict.Problem = problem.FromText("down")
 		text, _ := json.Marshal(verdict)
 		vm.Annotations[markers.TargetHealth] = string(text)
 	})
@@ -74,7 +74,7 @@ func TestTimeWithWorkingEtcdDoesNotCountAsAHang(t *testing.T) {
 }
 
 func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
-	down, unreachable := quorum.Verdict{Problem: "down"}, quorum.Verdict{Problem: "unreachable", Unknown: true}
+	down, unreachable := quorum.Verdict{Problem: problem.FromText("down")}, quorum.Verdict{Problem: problem.FromText("unreachable"), Unknown: true}
 	for name, c := range map[string]struct {
 		edit    func(*quorum.Objects)
 		evicted string
@@ -87,7 +87,7 @@ func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
 		"would lose its disk":    {func(o *quorum.Objects) { delete(o.Claims, "prod-0-root") }, ""},
 		"etcd works":             {reports(quorum.Verdict{}, quorum.Verdict{}), ""},
 		"target unreachable":     {reports(unreachable, quorum.Verdict{}), ""},
-		"inconclusive":           {reports(quorum.Verdict{Problem: "down", Inconclusive: true}, quorum.Verdict{}), ""},
+		"inconclusive":           {reports(quorum.Verdict{Problem: problem.FromText("down"), Inconclusive: true}, quorum.Verdict{}), ""},
 		"down in the target":     {reports(down, quorum.Verdict{}), "prod-0"},
 		"down during its update": {reports(down, quorum.Verdict{Updating: "a revision is rolled out"}), "prod-0"},
 		"only the target says so": {func(o *quorum.Objects) {
@@ -132,7 +132,7 @@ func TestFailingVoterHoldsARolloutBackButNotTheRestartOfAHungMember(t *testing.T
 	s.requireCondition(v1alpha1.Degraded, "True", "EtcdVoterFailing")
 	s.requireCondition(v1alpha1.Available, "True", "QuorumHeld")
 
-	s = newTestEnv(t, withRestartAfter, hangs(0), reports(quorum.Verdict{Problem: "down"}, up))
+	s = newTestEnv(t, withRestartAfter, hangs(0), reports(quorum.Verdict{Problem: problem.FromText("down")}, up))
 	s.pass(time.Hour)
 	require.Equal(t, "prod-0", s.evicted)
 }

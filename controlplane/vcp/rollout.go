@@ -230,7 +230,7 @@ func (c candidate) describeRestart() string {
 // checkUpdate returns why the member cannot be updated now.
 func (r *rollout) checkUpdate(c candidate) problem.Problem {
 	if !c.MayVote() {
-		hasNothingToLose := !c.Installed || c.HealthProblem().Exists()
+		hasNothingToLose := !c.Installed || c.HealthProblem.Exists()
 		if hasNothingToLose {
 			return problem.None
 		}
@@ -239,7 +239,7 @@ func (r *rollout) checkUpdate(c candidate) problem.Problem {
 	blocker := r.group.CheckRestart(c.Member)
 	// It gets the template, and the user restarts it.
 	if r.needsDowntime() {
-		blocker = c.RestartProblem()
+		blocker = c.RestartProblem
 	}
 	// The restart brings the spec's Secret, which c.blocker covers, so the loss of the old one does not matter.
 	if blocker.Exists() && blocker.Cause != problem.UserDataUnusable {

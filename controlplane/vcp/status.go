@@ -70,7 +70,7 @@ const maxAddresses = 16
 func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 	previous := s.previousStatus(m.Name)
 	status := v1alpha1.MemberStatus{
-		Name: m.Name, Phase: m.Phase, Message: m.Problem, Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
+		Name: m.Name, Phase: m.Phase, Message: m.HealthProblem.String(), Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
 		Agentless: m.Agentless, Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
 		Cause: string(m.Cause()), TransitSince: apiTime(m.TransitSince), HungSince: apiTime(m.HungSince), UserDataProblem: s.userDataProblem(m),
 	}
@@ -133,7 +133,7 @@ func (s *scope) recordTransitions(plane *v1alpha1.VirtualizedControlPlane) {
 	for i, m := range s.group.Members {
 		if chosen := plane.Status.Members[i].RestartedInstance; chosen != "" && chosen != s.previousStatus(m.Name).RestartedInstance {
 			s.recordEvent(plane, corev1.EventTypeWarning, "RestartHungMember",
-				fmt.Sprintf("%s is restarted, because it has hung for longer than health.restartAfter (%s): %s", m.Name, plane.Spec.Health.RestartAfter, m.Problem))
+				fmt.Sprintf("%s is restarted, because it has hung for longer than health.restartAfter (%s): %s", m.Name, plane.Spec.Health.RestartAfter, m.HealthProblem.String()))
 		}
 		if s.previousStatus(m.Name).Phase != m.Phase {
 			warning := slices.Contains([]v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}, m.Phase)

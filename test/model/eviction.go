@@ -44,7 +44,7 @@ func (w *World) readyPods(m *Machine) int {
 func (w *World) guardAllows(p *Plane, index int) bool {
 	g, _ := w.Watch(p)
 	m := g.Member(Name(index))
-	return m == nil || m.Instance != p.Machines[index].Instance || g.Refusal(m) == nil
+	return m == nil || m.Instance != p.Machines[index].Instance || g.PhasesAllow(m)
 }
 
 // Stop disrupts a VM voluntarily and checks the invariants. It excuses faults too recent for any watch to show.

@@ -45,7 +45,7 @@ func Run(ctx context.Context, o Options) error {
 	}
 	for _, m := range members {
 		if m.Unknown {
-			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", text.Excerpt(m.Problem), p.restore(ctx))
+			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", text.Excerpt(m.Problem.String()), p.restore(ctx))
 		}
 	}
 	o.report(p, members)
@@ -87,8 +87,8 @@ type member struct {
 func (o *Options) report(p *controlPlane, members []member) {
 	for _, m := range members {
 		// The first check always has that cause, which says nothing about the target cluster.
-		if m.Problem != "" && m.Parts.Cause != problem.TargetNotWatchedYet {
-			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem))
+		if m.Problem.Exists() && m.Problem.Cause != problem.TargetNotWatchedYet {
+			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem.String()))
 		}
 	}
 	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {

@@ -14,9 +14,9 @@ import (
 func TestReportNamesEveryProblemButTheWaitForALease(t *testing.T) {
 	var out strings.Builder
 	(&Options{Out: &out}).report(&controlPlane{group: &quorum.Group{Target: &v1alpha1.Target{}}}, []member{
-		{"prod-0", quorum.Verdict{Problem: "its node is not ready"}},
-		{"prod-1", quorum.Verdict{Problem: "its kubelet has stopped reporting", Inconclusive: true}},
-		{"prod-2", quorum.Verdict{Problem: "wait", Parts: problem.Problem{Cause: problem.TargetNotWatchedYet}, Inconclusive: true}},
+		{"prod-0", quorum.Verdict{Problem: problem.FromText("its node is not ready")}},
+		{"prod-1", quorum.Verdict{Problem: problem.FromText("its kubelet has stopped reporting"), Inconclusive: true}},
+		{"prod-2", quorum.Verdict{Problem: problem.New(problem.TargetNotWatchedYet, "wait", ""), Inconclusive: true}},
 	})
 	require.Contains(t, out.String(), "prod-0: its node is not ready\nprod-1: its kubelet has stopped reporting\n")
 	require.NotContains(t, out.String(), "prod-2")

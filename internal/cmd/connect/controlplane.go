@@ -174,7 +174,7 @@ func (p *controlPlane) waitForVerdicts(ctx context.Context, report func(line str
 				continue
 			}
 			verdict := quorum.VerdictOf(m.VM)
-			if target.SecretVersionOf(m.VM) != p.secret.ResourceVersion || verdict.Limited {
+			if verdict.SecretVersion != p.secret.ResourceVersion || verdict.Limited {
 				return false, nil
 			}
 			members = append(members, member{m.Name, verdict})

@@ -265,7 +265,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 }
 
 func (c runner) describeMember(m *quorum.Member) Member {
-	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.Problem, Cause: m.Cause(), problem: m.HealthProblem()}
+	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.HealthProblem.String(), Cause: m.Cause(), problem: m.HealthProblem}
 	if c.wide {
 		described.details = []string{string(m.Evidence.Data), yesNo(&m.Agent), strings.Join(addressesOf(m), ",")}
 	}

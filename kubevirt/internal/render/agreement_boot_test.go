@@ -11,6 +11,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -43,7 +44,7 @@ func TestAllAgreeWhatTheNextStartCanBoot(t *testing.T) {
 					require.Equal(t, want[0], s.KubeVirt.Report.BootsAfterImage)
 					missesDisk := want[0] != "disk root"
 					require.Equal(t, missesDisk, riskOf(s, risk.BootsOtherDevice).ID != "", "the server's warning")
-					require.Equal(t, missesDisk, strings.Contains(asControllerSees(o).Hindrance, "next start would boot"), "the guard")
+					require.Equal(t, missesDisk, asControllerSees(o).RestartProblem.Cause == problem.BootsInstaller, "the guard")
 				})
 			}
 		}
