@@ -39,7 +39,7 @@ func firstReport(o *quorum.Objects, now time.Time) *record.MemberReport {
 func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Status.Members = nil
-	o.Plane.Annotations = nil
+	o.Plane.Annotations = map[string]string{member.UsedAnnotation: ""}
 	o.Claims["prod-0-root"].Annotations = map[string]string{member.RecordAnnotation: member.BlankRecord(o.Plane.UID)}
 	o.Instances[0].CreationTimestamp.Time = fixture.Started
 	claims := map[string]string{"prod-0-root": "cp1-prod-0-root"}

@@ -209,7 +209,7 @@ func (s *scope) reconcile(ctx context.Context) error {
 		return s.finalize(ctx)
 	}
 	if !slices.Contains(s.Plane.Finalizers, markers.Finalizer) {
-		return hosting.SetFinalizer(ctx, s.Client, s.Plane, true)
+		return s.addFinalizer(ctx)
 	}
 	if until := s.group.Until(); !until.IsZero() {
 		s.requeueIn(until.Sub(s.now))

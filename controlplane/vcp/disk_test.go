@@ -188,14 +188,16 @@ func TestHeldMemberThatOnlyLostItsLabelIsTakenBack(t *testing.T) {
 	require.Equal(t, "prod", fetch[kubevirtv1.VirtualMachine](s, "prod-1").Labels[markers.Cluster])
 }
 
-func TestRestoreWorksInEveryOrder(t *testing.T) {
-	saved := newTestEnv(t)
-	kinds := map[rune][]client.Object{'p': {saved.plane()}}
+// forEachRestoreOrder restores plane with the disks and VMs of saved, and fails if the controller creates one of them first.
+// The letters of an order stand for the disks, the control plane and the VMs. Velero's order is the first.
+func forEachRestoreOrder(t *testing.T, saved *testEnv, plane client.Object, check func(s *testEnv, order string)) {
+	t.Helper()
+	kinds := map[rune][]client.Object{'p': {plane}}
 	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
 		kinds['v'] = append(kinds['v'], fetch[kubevirtv1.VirtualMachine](saved, name))
 		kinds['d'] = append(kinds['d'], fetch[corev1.PersistentVolumeClaim](saved, name+"-root"), fetch[cdiv1.DataVolume](saved, name+"-root"))
 	}
-	for order := range strings.FieldsSeq("dpv dvp pdv pvd vdp vpd") { // disks, control plane and VMs; Velero's is the first
+	for order := range strings.FieldsSeq("dpv dvp pdv pvd vdp vpd") {
 		t.Run(order, func(t *testing.T) {
 			s := newRestoredNamespace(t)
 			for _, kind := range order {
@@ -204,14 +206,59 @@ func TestRestoreWorksInEveryOrder(t *testing.T) {
 				}
 				s.settle()
 			}
-			s.requireCondition(v1alpha1.Installing, "False", "Installed")
+			check(s, order)
 			s.requireCondition(v1alpha1.Progressing, "False", "UpToDate")
 			require.True(t, metav1.IsControlledBy(fetch[kubevirtv1.VirtualMachine](s, "prod-0"), s.plane()))
 		})
 	}
 }
 
-// newRestoredNamespace has a PDB that already fits a restored control plane, because the fake client cannot apply one.
+func TestRestoreWorksInEveryOrder(t *testing.T) {
+	saved := newTestEnv(t)
+	forEachRestoreOrder(t, saved, saved.plane(), func(s *testEnv, _ string) {
+		s.requireCondition(v1alpha1.Installing, "False", "Installed")
+	})
+}
+
+// Releases up to 380585e wrote neither the list of used members nor the records on the claims.
+func TestBackupWithoutRecordsGetsNoBlankDisksInAnyOrder(t *testing.T) {
+	saved := newTestEnv(t)
+	for _, name := range []string{"prod-0-root", "prod-1-root", "prod-2-root"} {
+		modify(saved, name, func(claim *corev1.PersistentVolumeClaim) { claim.Annotations = nil })
+	}
+	check := func(s *testEnv, order string) {
+		// Nothing shows that a claim without a record is the one that the control plane has been waiting for.
+		if strings.Index(order, "p") < strings.Index(order, "d") {
+			token := s.requireHeld("ConfirmationRequired", "prod-0 keeps its disk")
+			modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { p.Annotations[markers.Confirm] = token })
+			s.settle()
+		}
+		s.requireCondition(v1alpha1.Installing, "False", "DisksMayHoldData")
+	}
+	for name, marks := range map[string]metav1.ObjectMeta{
+		"exported with kubectl":        {Finalizers: []string{markers.Finalizer}},
+		"by Velero without finalizers": {Labels: map[string]string{record.VeleroRestoreLabel: "restore"}},
+	} {
+		plane := saved.plane()
+		plane.Annotations = nil
+		plane.Finalizers = marks.Finalizers
+		plane.Labels = marks.Labels
+		t.Run(name, func(t *testing.T) { forEachRestoreOrder(t, saved, plane, check) })
+	}
+}
+
+func TestBackupOfAnUnusedControlPlaneGetsBlankDisksWithoutAConfirmation(t *testing.T) {
+	first := newRestoredNamespace(t, reapplied(fixture.ControlPlane("cp1").Plane))
+	first.settle()
+	require.True(t, exists[cdiv1.DataVolume](first, "prod-0-root"))
+
+	backup := restoredCopy(first.plane())
+	backup.SetUID(first.plane().UID) // which the namespace's PDB names
+	s := newRestoredNamespace(t, backup)
+	s.settle()
+	require.True(t, exists[cdiv1.DataVolume](s, "prod-0-root"))
+}
+
 func newRestoredNamespace(t *testing.T, objects ...client.Object) *testEnv {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
@@ -232,11 +279,17 @@ func restoredCopy(saved client.Object) client.Object {
 	return o
 }
 
+// reapplied returns the control plane as it would be created again from its manifest.
+func reapplied(saved *v1alpha1.VirtualizedControlPlane) *v1alpha1.VirtualizedControlPlane {
+	plane := restoredCopy(saved).(*v1alpha1.VirtualizedControlPlane)
+	plane.Annotations = nil
+	plane.Finalizers = nil
+	return plane
+}
+
 func TestRetainedDisksGetVMsOnlyAfterAConfirmationAndInviteNoInstaller(t *testing.T) {
 	saved := newTestEnv(t)
-	plane := restoredCopy(saved.plane())
-	plane.SetAnnotations(nil) // applied again from its manifest
-	s := newRestoredNamespace(t, plane)
+	s := newRestoredNamespace(t, reapplied(saved.plane()))
 	for _, name := range []string{"prod-0-root", "prod-1-root", "prod-2-root"} {
 		require.NoError(t, s.client.Create(t.Context(), restoredCopy(fetch[cdiv1.DataVolume](saved, name))))
 		require.NoError(t, s.client.Create(t.Context(), newClaim(name, types.UID(name)))) // of a release without records

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -36,6 +38,16 @@ func (r *Reconciler) notePropagation() predicate.Funcs {
 func (s *scope) wasDeletedWith(finalizer string) bool {
 	noted, _ := s.propagation.Load(s.Plane.UID)
 	return noted == finalizer
+}
+
+// addFinalizer lists the used members in the same write. With the finalizer alone, a new control plane would look like a
+// restored one: see [member.UsedMembers].
+func (s *scope) addFinalizer(ctx context.Context) error {
+	used := strings.Join(member.UsedMembers(s.Plane), ",")
+	return client.IgnoreNotFound(hosting.Change(ctx, s.Client, s.Plane, func(plane *v1alpha1.VirtualizedControlPlane) {
+		plane.Finalizers = append(plane.Finalizers, markers.Finalizer)
+		metav1.SetMetaDataAnnotation(&plane.ObjectMeta, member.UsedAnnotation, used)
+	}))
 }
 
 // finalize deletes or orphans the dependents, and revokes the members' credentials.

@@ -108,11 +108,10 @@ func (s *scope) recordUsedMembers(ctx context.Context) error {
 			names = append(names, m.Name)
 		}
 	}
-	annotations := maps.Clone(s.Plane.Annotations)
+	annotations := labels.Merge(s.Plane.Annotations, labels.Set{member.UsedAnnotation: strings.Join(names, ",")})
 	if len(names) > 0 {
-		annotations = labels.Merge(annotations, labels.Set{member.UsedAnnotation: strings.Join(names, ","), markers.IdentityNamespace: s.identityNamespace})
+		annotations[markers.IdentityNamespace] = s.identityNamespace
 	} else {
-		delete(annotations, member.UsedAnnotation)
 		delete(annotations, markers.IdentityNamespace)
 	}
 	if maps.Equal(annotations, s.Plane.Annotations) {

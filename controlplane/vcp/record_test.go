@@ -20,7 +20,9 @@ import (
 func newReappliedPlane(t *testing.T) *testEnv {
 	t.Helper()
 	s := newTestEnv(t)
-	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { p.Annotations = nil })
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) {
+		p.Annotations = map[string]string{member.UsedAnnotation: ""}
+	})
 	plane := s.plane()
 	plane.Status = v1alpha1.VirtualizedControlPlaneStatus{}
 	require.NoError(t, s.client.Status().Update(t.Context(), plane))
@@ -83,6 +85,6 @@ func TestStaleControlPlaneGetsNeitherUsedMembersNorAStatus(t *testing.T) {
 			return c.Patch(ctx, o, patch, options...)
 		},
 	}))
-	require.Empty(t, s.plane().Annotations)
+	require.Empty(t, s.plane().Annotations[member.UsedAnnotation])
 	require.Empty(t, s.plane().Status.Members)
 }

@@ -161,8 +161,8 @@ func TestDeletePolicyFollowsTheClaimsThatWereAccepted(t *testing.T) {
 
 func TestDeletePolicySparesTheDisksOfAPreviousControlPlane(t *testing.T) {
 	saved := newTestEnv(t)
-	plane := restoredCopy(saved.plane()).(*v1alpha1.VirtualizedControlPlane)
-	plane.Annotations, plane.Spec.Replicas, plane.Spec.DeletionPolicy = nil, 1, v1alpha1.DeleteDisks
+	plane := reapplied(saved.plane())
+	plane.Spec.Replicas, plane.Spec.DeletionPolicy = 1, v1alpha1.DeleteDisks
 	s := newRestoredNamespace(t, plane)
 	modify(s, "prod", func(b *policyv1.PodDisruptionBudget) { b.Spec.MinAvailable.IntVal = 1 })
 	names := []string{"prod-0-root", "prod-1-root", "prod-2-root"}

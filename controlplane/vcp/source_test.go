@@ -132,8 +132,7 @@ func TestImageTakesThePlaceOfAUsedDiskOnlyAfterAConfirmation(t *testing.T) {
 
 func TestRecreatedControlPlaneImportsNoImageBesideRetainedMembers(t *testing.T) {
 	saved := newTestEnv(t)
-	plane := restoredCopy(saved.plane()).(*v1alpha1.VirtualizedControlPlane)
-	plane.Annotations = nil // applied again from its manifest
+	plane := reapplied(saved.plane())
 	useImage("http://first")(&plane.Spec)
 	s := newRestoredNamespace(t, plane, restoredCopy(fetch[corev1.PersistentVolumeClaim](saved, "prod-1-root")))
 	s.settle()

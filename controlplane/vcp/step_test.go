@@ -33,6 +33,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -52,6 +53,7 @@ func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Finalizers = []string{markers.Finalizer}
+	o.Plane.Annotations = map[string]string{member.UsedAnnotation: ""}
 	for i := range o.Machines {
 		o.Machines[i].Generation = 1
 	}

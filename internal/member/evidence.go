@@ -58,7 +58,7 @@ type assessment struct {
 	*Objects
 	Evidence
 	now time.Time
-	// listed is true if [UsedAnnotation] names the member, and replaced if `replace` has deleted its VM.
+	// listed is true if [UsedMembers] has the member, and replaced if `replace` has deleted its VM.
 	listed, replaced bool
 }
 

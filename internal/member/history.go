@@ -28,13 +28,32 @@ func (o *Objects) status() v1alpha1.MemberStatus {
 	return v1alpha1.MemberStatus{}
 }
 
+// UsedMembers returns the names in [UsedAnnotation]. The controller writes that together with its finalizer, even if it is
+// empty. A restored control plane that lacks it is from a backup of 380585e or earlier, or of an unused control plane of
+// 81e7ac00 or earlier. Nothing tells the two apart, so all its members count as used.
+func UsedMembers(plane *v1alpha1.VirtualizedControlPlane) []string {
+	if list, found := plane.Annotations[UsedAnnotation]; found {
+		return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
+	}
+	// A backup keeps the finalizers and drops the status.
+	existedBefore := slices.Contains(plane.Finalizers, markers.Finalizer) || plane.Labels[record.VeleroRestoreLabel] != ""
+	if !existedBefore || len(plane.Status.Members) > 0 {
+		return nil
+	}
+	names := make([]string, plane.Spec.Replicas)
+	for i := range names {
+		names[i] = vmpolicy.NameOf(plane, i)
+	}
+	return names
+}
+
 // recall loads what the control plane remembers of the member. A replacement ends that history once the old VM is gone.
 func (a *assessment) recall() {
 	if a.Plane == nil {
 		return
 	}
 	a.Previous = a.status()
-	a.listed = slices.Contains(strings.Split(a.Plane.Annotations[UsedAnnotation], ","), a.Name) || a.mayBeForgotten()
+	a.listed = slices.Contains(UsedMembers(a.Plane), a.Name) || a.mayBeForgotten()
 	r, _ := ReplacementOf(a.Plane) // a malformed record is no consent
 	if r == nil || r.Member != a.Name {
 		return
@@ -69,7 +88,7 @@ func (a *assessment) wasUsed() bool {
 	return a.listed || a.Previous.Installed || a.Previous.Data == v1alpha1.DataUsed || a.hasOldStatus() && a.hasRun()
 }
 
-// hasOldStatus reports whether the last status was written by a release that kept no records.
+// hasOldStatus reports whether the last status was written by 380585e or earlier, which kept no records.
 func (a *assessment) hasOldStatus() bool { return a.Previous.Name != "" && a.Previous.Data == "" }
 
 // isOwnVM reports whether this control plane created the VM, as opposed to a previous one, a restore or the user.
