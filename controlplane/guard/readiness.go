@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 )
@@ -27,16 +28,12 @@ func (s *server) serveReadiness(w http.ResponseWriter, _ *http.Request) {
 
 // watchPermissions begins with a pause, because the controller starts only with all its permissions.
 func (s *server) watchPermissions(ctx context.Context) {
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(permissionInterval):
-		}
+	_ = wait.PollUntilContextCancel(ctx, permissionInterval, false, func(ctx context.Context) (bool, error) {
 		if err := s.permissions.Check(ctx); err != nil {
 			s.Logger.Debug("permissions are unknown", "err", err) // the watches report an outage
 		}
-	}
+		return false, nil
+	})
 }
 
 func missingPermissionsMetric(checker *permission.Checker) prometheus.Collector {

@@ -39,8 +39,8 @@ func FuzzSecretIsTheSameInEveryEncoding(f *testing.F) {
 	f.Add("pass word\r\n")
 	f.Add("😀ä\r\nsecond line")
 	f.Fuzz(func(t *testing.T, text string) {
-		if !utf8.ValidString(text) || strings.HasPrefix(text, "\x00") || len(text) > MaxSecretBytes/4 {
-			t.Skip("has no UTF-16 form that differs from UTF-32 and fits the limit")
+		if !utf8.ValidString(text) || strings.ContainsAny(text, "\x00\ufffd") || len(text) > MaxSecretBytes/4 {
+			t.Skip("has no UTF-16 form that differs from a broken one and fits the limit")
 		}
 		var little, big []byte
 		for _, unit := range utf16.Encode([]rune(byteOrderMark + text)) {

@@ -26,14 +26,17 @@ func read(content string) (string, error) {
 func TestObjectsAreTheSameInEverySavedForm(t *testing.T) {
 	const text = "kind: A\nnote: |\n  ä\n  🔑\n---\nkind: B\n"
 	forms := savedForms(text)
-	forms["UTF-16LE without mark"] = encodeUTF16(text, binary.LittleEndian)
-	forms["UTF-16BE without mark"] = encodeUTF16(text, binary.BigEndian)
 	forms["concatenated"] = byteOrderMark + strings.Replace(text, "---", byteOrderMark+"---", 1)
 	for name, content := range forms {
 		got, err := read(content)
 		require.NoError(t, err, name)
 		require.Equal(t, []string{`{"kind":"A","note":"ä\n🔑\n"}`, b}, strings.Split(got, "\n"), name)
 	}
+}
+
+func TestUTF16WithoutAMarkIsRejectedWithItsRemedy(t *testing.T) {
+	_, err := read(encodeUTF16("kind: A\n", binary.LittleEndian))
+	require.ErrorContains(t, err, "save the file as UTF-8")
 }
 
 const a, b = `{"kind":"A"}`, `{"kind":"B"}`

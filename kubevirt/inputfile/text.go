@@ -3,14 +3,15 @@ package inputfile
 import (
 	"bufio"
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 const (
@@ -102,12 +103,6 @@ func SecretLine(r io.Reader) (string, error) {
 
 // normalize returns content as UTF-8 with LF line ends and without byte-order marks.
 func normalize(content []byte) ([]byte, error) {
-	// Text that starts with an ASCII character shows its byte order even without a mark.
-	if len(content) >= 2 && content[0] == 0 && content[1] != 0 {
-		content = append([]byte{0xfe, 0xff}, content...)
-	} else if len(content) >= 2 && content[0] != 0 && content[1] == 0 {
-		content = append([]byte{0xff, 0xfe}, content...)
-	}
 	text, err := decode(content)
 	if err != nil {
 		return nil, err
@@ -123,36 +118,11 @@ func normalize(content []byte) ([]byte, error) {
 
 // decode removes a byte-order mark and converts UTF-16 to UTF-8. Content without a mark is returned as it is.
 func decode(content []byte) ([]byte, error) {
-	switch {
-	case bytes.HasPrefix(content, []byte("\xff\xfe\x00\x00")), bytes.HasPrefix(content, []byte("\x00\x00\xfe\xff")):
-		return nil, errors.New("the file is UTF-32; save it as UTF-8")
-	case bytes.HasPrefix(content, []byte("\xff\xfe")):
-		return decodeUTF16(content[2:], binary.LittleEndian)
-	case bytes.HasPrefix(content, []byte("\xfe\xff")):
-		return decodeUTF16(content[2:], binary.BigEndian)
-	}
-	return bytes.TrimPrefix(content, []byte(byteOrderMark)), nil
-}
-
-var errInvalidUTF16 = errors.New("the file starts like UTF-16 but is not valid UTF-16; save it as UTF-8")
-
-// decodeUTF16 rejects what utf16.Decode would replace.
-func decodeUTF16(content []byte, order binary.ByteOrder) ([]byte, error) {
-	if len(content)%2 != 0 {
-		return nil, errInvalidUTF16
-	}
-	text := make([]byte, 0, len(content)/2)
-	for ; len(content) > 0; content = content[2:] {
-		r := rune(order.Uint16(content))
-		if utf16.IsSurrogate(r) {
-			if content = content[2:]; len(content) == 0 {
-				return nil, errInvalidUTF16
-			}
-			if r = utf16.DecodeRune(r, rune(order.Uint16(content))); r == utf8.RuneError {
-				return nil, errInvalidUTF16
-			}
-		}
-		text = utf8.AppendRune(text, r)
+	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), content)
+	// The decoder replaces what it cannot read, and turns UTF-32 into NULs. A password must not change unnoticed.
+	wasUTF16 := !bytes.HasSuffix(content, text)
+	if err != nil || wasUTF16 && bytes.ContainsAny(text, "\ufffd\x00") {
+		return nil, errors.New("the file starts like UTF-16 but is not valid UTF-16; save it as UTF-8")
 	}
 	return text, nil
 }
@@ -167,7 +137,7 @@ func checkText(text []byte) error {
 		}
 		for _, b := range line {
 			if b < ' ' && b != '\t' && b != '\n' {
-				return fmt.Errorf("line %d: control character %U is not allowed", number, b)
+				return fmt.Errorf("line %d: control character %U is not allowed; save the file as UTF-8 text", number, b)
 			}
 		}
 	}

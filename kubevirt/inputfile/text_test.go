@@ -72,8 +72,7 @@ func TestBrokenEncodingIsRejected(t *testing.T) {
 		"\xff\xfea\x00\n":                  "not valid UTF-16",
 		"\xff\xfe\x3d\xd8":                 "not valid UTF-16",
 		"\xff\xfe\x3d\xd8a\x00":            "not valid UTF-16",
-		"\xff\xfe\x00\x00a\x00\x00\x00":    "UTF-32",
-		"\x00\x00\xfe\xff\x00\x00\x00a":    "UTF-32",
+		"\xff\xfe\x00\x00a\x00\x00\x00":    "not valid UTF-16",
 		strings.Repeat("a", 64*kibibyte+1): "larger than the limit of 64 KiB",
 	} {
 		_, err := Secret(strings.NewReader(content))

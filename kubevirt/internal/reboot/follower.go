@@ -9,6 +9,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
@@ -59,13 +60,7 @@ func (w *Watcher) Follow(ctx context.Context, k model.Key) {
 		defer stop()
 		w.Store.Await(ctx, k, func(m *model.Machine) bool { return !f.isWanted(m) })
 	})
-	for followCtx.Err() == nil {
-		f.connect(followCtx)
-		select {
-		case <-followCtx.Done():
-		case <-time.After(logRetryDelay):
-		}
-	}
+	wait.UntilWithContext(followCtx, f.connect, logRetryDelay)
 }
 
 // connect follows the log until the connection ends, and returns when another attempt can succeed.
