@@ -225,7 +225,8 @@ func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) 
 	if err != nil {
 		return Password{}, err
 	}
-	// A generated password has a bcrypt hash too, for replicas of 52769e8 and earlier.
+	// A generated password has a bcrypt hash too. Session proofs derive from it, and after a rollback 81e7ac00 would drop
+	// an account without one.
 	password, err := HashedPassword(hash)
 	return password.WithGeneratedDigest(digestPassword([]byte(text)).GeneratedDigest()), err
 }

@@ -42,7 +42,7 @@ type liveCount struct {
 	quorum model.Quorum
 	// down names the other members that will not go on voting.
 	down []string
-	// claimHolder is the first annotated member, where replicas of all releases keep the [resetClaim].
+	// claimHolder is the first annotated member, where all replicas keep the [resetClaim], also those of 81e7ac00.
 	claimHolder apply.Member
 }
 

@@ -64,7 +64,7 @@ func listVolumeAffinity(ctx context.Context, r client.Reader, planes map[client.
 	return nil
 }
 
-// isUnavailable is true if the object does not exist or may not be read, as with the maintainer role of an earlier release.
+// isUnavailable is true if the object does not exist or may not be read, as with a user's own role.
 // Its volume then counts as reachable from every node.
 func isUnavailable(err error) bool {
 	return apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err)

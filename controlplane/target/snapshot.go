@@ -22,7 +22,7 @@ type snapshot struct {
 	apiServerLeases struct{ Items []item }
 	// etcd (the operator's status), voters (their addresses) and operatorLease exist only on OpenShift.
 	etcd, voters, operatorLease item
-	// limited is true if a permission is missing that earlier releases did not ask for.
+	// limited is true if a permission is missing that cec4f179 and earlier did not ask for.
 	limited bool
 }
 
@@ -100,7 +100,7 @@ func (c *cluster) readEtcd(ctx context.Context, s *snapshot) error {
 	return s.tolerateDenial(c.get(ctx, identityLeases, &s.apiServerLeases))
 }
 
-// tolerateDenial keeps a connection working that an earlier release has made without the permission for a request.
+// tolerateDenial keeps a connection working that cec4f179 or earlier has made without the permission for a request.
 func (s *snapshot) tolerateDenial(err error) error {
 	if statusOf(err) != http.StatusForbidden {
 		return err

@@ -28,7 +28,7 @@ const ControllerNamespaceRole = "kubevirt-redfish-controller-namespace"
 
 // RequiredByController reports whether the controller cannot work without a permission of its two main roles. Events
 // and the detection of other operators' drains are optional. So is what only images and OpenShift's SCC check need: a
-// condition shows that denial, and the roles of earlier releases lack it.
+// condition shows that denial.
 func RequiredByController(p Permission) bool {
 	listsAllLeases := p.Resource == "leases" && p.Verb == "list" && p.Name == ""
 	sealsImports := p.Resource == "datavolumes" && p.Verb == "patch"

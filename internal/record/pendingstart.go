@@ -18,7 +18,7 @@ type PendingStart struct {
 	Ended   time.Time  `json:"ended,omitzero"`
 	Message string     `json:"message,omitempty"`
 
-	// Earlier releases neither write nor read the other fields.
+	// Records of 52769e8 and earlier lack the other fields.
 
 	// Baseline is that of the server's last write.
 	Baseline

@@ -76,7 +76,6 @@ var allowedServerRequests = map[string]apiRequest{
 	"a resize policy by default":       createRequest(importerPod, "args:", "resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}]\n      args:"),
 
 	"an importer for a Block volume": createRequest(importerPod, "volumeMounts", "volumeDevices", "mountPath: /disk", "devicePath: /dev/import"),
-	"an importer of release 380585e": createRequest(importerPod, `, sidecar.istio.io/inject: "false"`, "", "annotations:", "#"),
 	"a quota's gate and a deadline":  importerWithSpec("schedulingGates: [{name: quota}]", "activeDeadlineSeconds: 3600"),
 	"a webhook that hardens pods": importerWith(inContainerContext,
 		"privileged: false, procMount: Default, seccompProfile: {type: RuntimeDefault}, appArmorProfile: {type: RuntimeDefault}"),

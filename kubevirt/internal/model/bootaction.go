@@ -55,7 +55,7 @@ type ActionState string
 const (
 	// ActionImporting has not changed the VM.
 	ActionImporting ActionState = "importing"
-	// ActionStopping has been applied by an earlier release, which cuts the power of the previous guest before it stores
+	// ActionStopping has been applied by 52769e8, which cuts the power of the previous guest before it stores
 	// the pending start.
 	ActionStopping ActionState = "stopping"
 	// ActionStarting has been applied, and waits for a guest that consumes the override.

@@ -56,7 +56,7 @@ func (m *Machine) HasResetProtection() bool {
 
 // IsVoting reports whether the member counts towards quorum now.
 func (m *Machine) IsVoting() bool {
-	// The controller may be down, or of a release that reports every migrating member as such.
+	// The controller may be down, so the VM's readiness counts and not the controller's report of it.
 	report := m.memberReport()
 	guest := record.Guest{Installed: report != nil && report.Established, Failing: !m.IsReady()}
 	return m.MemberPhase().Counted(guest).Votes()

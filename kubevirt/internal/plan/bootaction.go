@@ -126,7 +126,7 @@ func hasPowerChanged(m *model.Machine, before model.PreviousSettings) bool {
 }
 
 // hasBootedImage reports whether a guest has started with the image although the override is gone. A client may have
-// changed that too late, and a replica of an earlier release ends an override without ending the action.
+// changed that too late.
 func hasBootedImage(m *model.Machine) bool {
 	if hasActionsOverride(m) || !m.HasRunningGuest() || !hasActionsCD(m) {
 		return false
