@@ -159,7 +159,7 @@ func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 		_, _ = io.WriteString(w, body)
 	}))
 	defer server.Close()
-	for _, line := range []string{"power off vm/prod-0", "boot vm/prod-0 --reinstall --iso http://images.example.test/a.iso"} {
+	for _, line := range []string{"power off vm/prod-0", "boot vm/prod-0 --accept-risk DataOverwritten --iso http://images.example.test/a.iso"} {
 		out := runOnMember(t, server.URL, nil, line+trustFlag(t, server))
 		require.Equal(t, 1, strings.Count(out, ": using "), out)
 		require.Contains(t, out, "prod-0: warning: Quorum is lost.\n")

@@ -55,9 +55,9 @@ func runUntilRequest(t *testing.T, line string, request func(ctx context.Context
 func TestChangingCommandsNameTheClusterBeforeAnyRequest(t *testing.T) {
 	const named = "kubevirt-redfish: using cluster https://api.example.test (context \"prod\")\n"
 	for line, want := range map[string]string{
-		"boot p --iso http://images.example.test/a.iso": named, "power on p": named, "eject p": named, "restart p": named, "replace p-0": named,
+		"boot p --iso http://images.example.test/a.iso": named, "power on p": named, "eject p": named, "rolling-restart p": named, "replace p-0": named,
 		"adopt p a b c": named, "maintain a": named, "release": named, "abort": named, "override a --remove": named,
-		"status": "", "drain --check a": "", "snippets abi p": "", "power status p": "", "adopt p a --dry-run": "",
+		"status": "", "check-drain a": "", "snippets abi p": "", "power status p": "", "adopt p a --dry-run": "",
 		"maintain a --dry-run=server": "", "maintain a --dry-run=client": "", "maintain a --dry-run=none": named,
 	} {
 		t.Run(line, func(t *testing.T) {
@@ -99,7 +99,7 @@ func lintedNamespace(t *testing.T, line string) string {
 }
 
 func TestTimeoutEndsARequest(t *testing.T) {
-	for _, line := range []string{"status", "drain --check a", "snippets abi p", "power on p", "adopt p a"} {
+	for _, line := range []string{"status", "check-drain a", "snippets abi p", "power on p", "adopt p a"} {
 		require.Contains(t, runUntilRequest(t, line+" --timeout 1ms", func(ctx context.Context, _, _ string) error {
 			<-ctx.Done()
 			return ctx.Err()
@@ -151,7 +151,7 @@ func TestArgumentsMayNameTheirType(t *testing.T) {
 }
 
 func TestRestartReportsARequestThatTimedOut(t *testing.T) {
-	require.Contains(t, runUntilRequest(t, "restart p", func(context.Context, string, string) error { return context.DeadlineExceeded }), "deadline exceeded")
+	require.Contains(t, runUntilRequest(t, "rolling-restart p", func(context.Context, string, string) error { return context.DeadlineExceeded }), "deadline exceeded")
 }
 
 func TestDoctorFailsIfItMayNotReadTheInstallation(t *testing.T) {

@@ -89,7 +89,7 @@ func startServer(t *testing.T) (*e2e.Product, *sim.Server) {
 }
 
 func asAdmin(p *e2e.Product, system string) []string {
-	return []string{system, "--url", p.URL, "--insecure", "-u", string(e2e.Admin)}
+	return []string{system, "--bmc-url", p.URL, "--insecure", "-u", string(e2e.Admin)}
 }
 
 func writeFile(t *testing.T, content []byte) string {
@@ -190,9 +190,9 @@ func TestConsoleExplainsFailures(t *testing.T) {
 		"SYSTEM -u ADMIN --insecure --password-file WORDS": {cmdutil.ExitFailure, "BMC returned 401 Unauthorized: Valid credentials are required.\n"},
 		"SYSTEM -u nobody --insecure":                      {cmdutil.ExitFailure, "Valid credentials are required. (the password came from $KUBEVIRT_REDFISH_PASSWORD)"},
 		"SYSTEM -u viewer --insecure":                      {cmdutil.ExitFailure, "BMC returned 403 Forbidden: Consoles need the Operator role."},
-		"cp1.node-0 --url PLAIN -u ADMIN":                  {cmdutil.ExitFailure, "if the server uses TLS, the address needs https"},
-		"cp1.none --url URL -u ADMIN --insecure":           {cmdutil.ExitFailure, "BMC returned 404 Not Found: "},
-		"cp1.node-0 --url OFF -u ADMIN --insecure":         {cmdutil.ExitFailure, "consoles are turned off"},
+		"cp1.node-0 --bmc-url PLAIN -u ADMIN":              {cmdutil.ExitFailure, "if the server uses TLS, the address needs https"},
+		"cp1.none --bmc-url URL -u ADMIN --insecure":       {cmdutil.ExitFailure, "BMC returned 404 Not Found: "},
+		"cp1.node-0 --bmc-url OFF -u ADMIN --insecure":     {cmdutil.ExitFailure, "consoles are turned off"},
 		"":                                      {cmdutil.ExitUsage, "console requires one system"},
 		"SYSTEM":                                {cmdutil.ExitUsage, "console requires --username or --token-file"},
 		"SYSTEM -u ADMIN:secret":                {cmdutil.ExitUsage, "--username must not contain a colon"},

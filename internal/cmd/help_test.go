@@ -53,14 +53,12 @@ func TestYAMLOutputKeepsTextAsText(t *testing.T) {
 	require.Equal(t, []string{`a: "yes"`, `b: "0123"`, `c: '<x>: y'`, ""}, strings.Split(out.String(), "\n"))
 }
 
-func TestEveryFlagIsDescribedInSentencesAndOnlyAcceptRiskGivesConsent(t *testing.T) {
+func TestEveryFlagIsShownAndDescribedInSentences(t *testing.T) {
 	for _, c := range newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands() {
 		c.Flags().VisitAll(func(flag *pflag.Flag) {
 			require.Regexp(t, `^[A-Z].*\.$`, flag.Usage, "%s --%s", c.Name(), flag.Name)
+			require.False(t, flag.Hidden, "%s --%s", c.Name(), flag.Name)
 		})
-		if c.Flag("accept-risk") != nil {
-			require.NotRegexp(t, "--reinstall|--restart", c.Long+c.UsageString(), c.Name())
-		}
 	}
 }
 

@@ -41,7 +41,7 @@ import (
 var (
 	changeThroughBMC = map[string][]string{
 		"power":   {"on prod", "off vm/prod-0 --force --all", "off prod --all", "restart -l vcp-cluster=prod --all"},
-		"boot":    {"prod --reinstall --iso http://127.0.0.1:1/a.iso"},
+		"boot":    {"prod --accept-risk DataOverwritten --iso http://127.0.0.1:1/a.iso"},
 		"eject":   {"prod"},
 		"console": {"vm/prod-0"},
 		"replace": {"prod-0 --yes --left-etcd --iso http://127.0.0.1:1/a.iso"},

@@ -25,7 +25,7 @@ func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 		"console vm/a vm/b":                            "requires one system",
 		"list a":                                       "unexpected argument",
 		"snippets ztp prod --target-namespace No_Good": "--target-namespace",
-		"snippets agent prod --infraenv No_Good":       "--infraenv",
+		"snippets hosted prod --infraenv No_Good":      "--infraenv",
 		boot + "--member=":                             "--member is empty",
 		"snippets abi --selector=":                     "--selector is empty",
 		"snippets abi -l a=(":                          "--selector: ",

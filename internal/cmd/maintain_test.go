@@ -44,7 +44,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 		return out.String()
 	}
 	require.Regexp(t, `^NODE +MEMBERS +BLOCKED BY\nhost-1 .*\nhost-0 `, output("maintain host-1 host-0 --dry-run"))
-	require.Regexp(t, `(?s)^{.*"safe": true.*}\n$`, output("drain --check node/host-0 -o json"))
+	require.Regexp(t, `(?s)^{.*"safe": true.*}\n$`, output("check-drain node/host-0 -o json"))
 	require.Regexp(t, `^---\ncontrolPlanes: \[\]\n`, output("status -w -o yaml --timeout 200ms"))
 
 	const line = "maintain node/host-1 --name hostmaintenance.kubevirt-redfish.io/kernel --on-failure skip -o yaml " +

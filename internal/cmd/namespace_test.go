@@ -41,13 +41,13 @@ func failWithNamespaces(t *testing.T, line string, status int, body string) stri
 
 func TestMissingNamespaceIsAnErrorWhereItIsUsed(t *testing.T) {
 	const notFound = `{"apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "NotFound", "code": 404}`
-	for _, line := range []string{"status", "status -w", "lint", "doctor", "restart p", "adopt p a", "eject p", "power status p", "snippets abi p", "replace p-0"} {
+	for _, line := range []string{"status", "status -w", "lint", "doctor", "rolling-restart p", "adopt p a", "eject p", "power status p", "snippets abi p", "replace p-0"} {
 		require.Contains(t, failWithNamespaces(t, line+" -n typo", http.StatusNotFound, notFound), `namespace "typo" not found`, line)
 	}
-	for _, line := range []string{"restart p", "lint -A=false"} {
+	for _, line := range []string{"rolling-restart p", "lint -A=false"} {
 		require.Contains(t, failWithNamespaces(t, line, http.StatusNotFound, notFound), `namespace "gone" not found`, line)
 	}
-	for _, line := range []string{"status", "status -n typo -A", "lint", "doctor", "drain --check a", "preflight -f - -n later"} {
+	for _, line := range []string{"status", "status -n typo -A", "lint", "doctor", "check-drain a", "preflight -f - -n later"} {
 		require.Contains(t, failWithNamespaces(t, line, http.StatusNotFound, notFound), "credentials", line)
 	}
 }

@@ -1,6 +1,7 @@
 package cmd
 
 import (
+	"cmp"
 	"context"
 	"crypto/fips140"
 	"errors"
@@ -121,7 +122,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)
-	root.SetFlagErrorFunc(cmdutil.SuggestFlag)
+	root.SetFlagErrorFunc(explainFlagError)
 	addGroup(root, "Use VMs",
 		list.NewCommand(f), vm.NewPowerCommand(f), vm.NewBootCommand(f), vm.NewEjectCommand(f),
 		console.NewCommand(f), webui.NewCommand(f))
@@ -167,6 +168,15 @@ func rejectUnknownCommand(serveArgs cobra.PositionalArgs) cobra.PositionalArgs {
 		}
 		return fmt.Errorf("unknown command %q", args[0])
 	}
+}
+
+// explainFlagError blames an unknown command rather than the flags after it, which the root has failed to parse.
+func explainFlagError(command *cobra.Command, err error) error {
+	err = cmdutil.SuggestFlag(command, err)
+	if command.HasParent() {
+		return err
+	}
+	return cmp.Or(command.ValidateArgs(command.Flags().Args()), err)
 }
 
 // errorLines formats err as one line, or one line per configuration problem.

@@ -52,7 +52,7 @@ func TestNeitherTheTraceNorTheReportHasASecret(t *testing.T) {
 	p, cluster := startServer(t)
 	f := cmdutil.Factory{Env: variables{cmdutil.PasswordVariable: e2e.Password, "KUBEVIRT_REDFISH_ISO_PASSWORD": planted}.lookup}
 	flags := " -v -n cp1 --insecure --bmc-url " + p.URL + kubeconfigFlag(t, cluster)
-	trace := requireLine(t, f, "boot vm/node-1 -u admin --reinstall --iso-username a --iso "+serveLiveImage(t)+"?sig="+planted+flags, cmdutil.ExitOK)
+	trace := requireLine(t, f, "boot vm/node-1 -u admin --accept-risk DataOverwritten --iso-username a --iso "+serveLiveImage(t)+"?sig="+planted+flags, cmdutil.ExitOK)
 	trace += requireLine(t, f, "power status vm/node-1 -u admin"+flags, cmdutil.ExitOK)
 	trace += requireLine(t, f, "list -u admin -l a!="+planted+flags, cmdutil.ExitOK)
 	trace += requireLine(t, f, "list --token-file "+writeFile(t, []byte(planted))+flags, cmdutil.ExitFailure)

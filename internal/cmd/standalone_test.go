@@ -67,7 +67,7 @@ func TestCommandsNeedOnlyABMCURLAndALogin(t *testing.T) {
 	flags := " -n cp1 --insecure -u admin --bmc-url " + p.URL
 	for _, step := range []struct{ line, want string }{
 		{"list -o name", "\nvm/node-0\nvm/node-1\nvm/node-2\n$"},
-		{"boot vm/node-1 --reinstall --iso " + serveLiveImage(t), "node-1: started with the image"},
+		{"boot vm/node-1 --accept-risk DataOverwritten --iso " + serveLiveImage(t), "node-1: started with the image"},
 		{"power status vm/node-1", "node-1 +On +http.*/live.iso"},
 		{"power off vm/node-1 --force", "node-1: Off"},
 		{"eject vm/node-1", "node-1: ejected"},

@@ -44,7 +44,7 @@ func (a *administrator) endOverrides([]string) {
 }
 
 func (a *administrator) restart(args []string) {
-	a.command([]string{"restart", "--timeout", "0"}, a.target(args[0]))
+	a.command([]string{"rolling-restart", "--timeout", "0"}, a.target(args[0]))
 }
 
 // replace has neither --yes nor an answer to the prompt, so it must delete nothing.
@@ -52,13 +52,19 @@ func (a *administrator) replace(args []string) {
 	a.command([]string{"replace", args[0], "-n", a.namespaces[planeOf(args[0])], "--timeout", "2s"}, optional(args[1]))
 }
 
-// boot has no --reinstall, so it must leave used disks alone. It runs in the background, once per control plane.
+// boot never accepts DataOverwritten, so it must leave used disks alone. It runs in the background, once per control plane.
 func (a *administrator) boot(args []string) {
 	plane := planeOf(args[0])
 	a.finishBoot(plane)
 	a.history.note(func(o *observer) { o.planes[plane].beginBoot() })
 	flags := []string{"boot", "--iso", a.iso, "--insecure", "--timeout", "10s"}
-	a.boots[plane] = a.start(slices.Concat(flags, a.target(args[0]), optional(args[1]))...)
+	if args[1] == "running" {
+		flags = append(flags, "--accept-risk", "GuestRunning")
+		if args[0] == plane { // all members restart at once
+			flags = append(flags, "--accept-risk", "QuorumLoss")
+		}
+	}
+	a.boots[plane] = a.start(slices.Concat(flags, a.target(args[0]))...)
 }
 
 func (a *administrator) finishBoot(plane string) {

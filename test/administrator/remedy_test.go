@@ -146,7 +146,7 @@ func (a *administrator) makeRoom(r refusal) (changed bool) {
 }
 
 func (a *administrator) eject(r refusal) bool {
-	a.command([]string{"eject", "--force", "--insecure", "--timeout", "5s"}, a.target(r.member))
+	a.command([]string{"eject", "--accept-risk", "InstallerNeedsImage", "--insecure", "--timeout", "5s"}, a.target(r.member))
 	return true
 }
 

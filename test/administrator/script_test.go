@@ -75,7 +75,7 @@ var actions = map[string]action{
 	"end-override": {0, "", (*administrator).endOverrides, ""},
 	"restart":      {3, "VCP|VCP-MEMBER", (*administrator).restart, ""},
 	"replace":      {1, "VCP-MEMBER plain|--left-etcd", (*administrator).replace, ""},
-	"boot":         {4, "VCP|VCP-MEMBER plain|--restart", (*administrator).boot, ""},
+	"boot":         {4, "VCP|VCP-MEMBER plain|running", (*administrator).boot, ""},
 
 	"crash":              {3, "MEMBER", (*administrator).crash, ""},
 	"hang":               {3, "VCP-MEMBER", (*administrator).hang, "wait"},

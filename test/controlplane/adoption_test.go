@@ -94,7 +94,7 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, []string{"hand"}, e.pdbNames())
 	require.Equal(t, before, e.instancesOfMasters())
-	e.run(0, "restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", harness.Timeout.String())
+	e.run(0, "rolling-restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", harness.Timeout.String())
 	require.NotNil(t, e.vmi("master-1").Spec.ReadinessProbe)
 	require.Equal(t, markers.MemberPriorityClass, e.vmi("master-1").Spec.PriorityClassName)
 	for _, members := range []string{"null", "[{name: a}, {name: b}, {name: c}]"} {

@@ -33,7 +33,7 @@ func TestBlockingTenantIsReportedSparesItsNeighbourAndCanBeOverriddenForAnUpgrad
 	e.patch(e.vm("tenant-0"), "spec: {runStrategy: RerunOnFailure}")
 	cause := tenant.waitCondition(v1alpha1.Drainable, "False", "MemberCannotRestart")
 	require.Contains(t, e.run(0, "status"), cause)
-	require.Contains(t, e.run(3, "drain", "--check", host), cause)
+	require.Contains(t, e.run(3, "check-drain", host), cause)
 	drain := e.drain(host)
 	e.waitOutput(drain, "denied the request: "+cause)
 	e.waitOutput(drain, "waits for its turn: in namespace "+e.namespace+", "+cause)
@@ -113,7 +113,7 @@ func TestDrainCheckAgreesWithWhatKubectlDrainThenDoes(t *testing.T) {
 			if c.guard || c.pdb {
 				wantStatus, wantReady = 0, 2
 			}
-			e.run(wantStatus, "drain", "--check", hosts[0])
+			e.run(wantStatus, "check-drain", hosts[0])
 			drain := e.drain(hosts[0])
 			require.Equal(t, wantReady, e.fewestReadyDuring(drain))
 			drain.succeeds()
@@ -137,7 +137,7 @@ func TestStoppedControlPlaneBlocksNoDrainAndStartsTogether(t *testing.T) {
 	power(0, "off", "--all")
 	p.waitCondition(v1alpha1.Available, "False", "Stopped")
 	p.waitCondition(v1alpha1.Degraded, "False", "AsExpected")
-	e.run(0, append([]string{"drain", "--check"}, hosts...)...)
+	e.run(0, append([]string{"check-drain"}, hosts...)...)
 	e.kubectl(append([]string{"drain", "--ignore-daemonsets", "--delete-emptydir-data", "--disable-eviction"}, hosts...)...).succeeds()
 	e.kubectl(append([]string{"uncordon"}, hosts...)...).succeeds()
 	power(0, "on")

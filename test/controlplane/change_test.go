@@ -39,12 +39,12 @@ func TestRestartTakesOneMemberAtATime(t *testing.T) {
 	p := e.createHealthyPlane("cp")
 	disruptions := p.watchDisruptions()
 	p.patchSpec("paused: true")
-	require.Contains(t, e.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0"), "spec.paused is set")
+	require.Contains(t, e.run(0, "rolling-restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0"), "spec.paused is set")
 	require.Contains(t, p.waitCondition(v1alpha1.Progressing, "True", "Paused"), "evict cp-1")
 	p.patchSpec("paused: false")
 	e.eventually("cp-1 restarts", func() bool { return disruptions.String() == "cp-1\n" })
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 
-	require.Contains(t, e.run(0, "restart", "cp", "-n", e.namespace), "3/3 restarted and healthy")
+	require.Contains(t, e.run(0, "rolling-restart", "cp", "-n", e.namespace), "3/3 restarted and healthy")
 	require.Equal(t, "cp-1\ncp-0\ncp-1\ncp-2\n", disruptions.String())
 }

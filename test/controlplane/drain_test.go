@@ -127,7 +127,7 @@ func TestOverrideLetsADrainPassGuardAndPDB(t *testing.T) {
 	require.Contains(t, e.run(0, "override", host, "--control-plane", name, "--reason", "kernel update"), "cp-0 can now be evicted although member cp-2 of cp is off")
 	e.waitDenied("cp-0", deniedByPDB) // the guard bypasses the PDB only during a drain
 	e.waitDenied("cp-1", "member cp-2 of cp is off")
-	require.Contains(t, e.run(0, "drain", "--check", host), "are not protected: override by ")
+	require.Contains(t, e.run(0, "check-drain", host), "are not protected: override by ")
 	e.drain(host).succeeds()
 	e.eventually("the eviction is on record", func() bool {
 		var events corev1.EventList
@@ -161,7 +161,7 @@ func TestOverrideLeavesThePDBToTheOtherMembers(t *testing.T) {
 func TestSingleMemberWithAllowDowntimeDoesNotBlockDrains(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp", "{replicas: 1, allowDowntime: true}")
-	require.NotContains(t, e.run(0, "drain", "--check", p.host(0)), "blocked")
+	require.NotContains(t, e.run(0, "check-drain", p.host(0)), "blocked")
 	e.controller.Kill()
 	e.drain(p.host(0)).succeeds()
 }
@@ -171,7 +171,7 @@ func TestStatusReportsAnUnreachableGuard(t *testing.T) {
 	e.createHealthyPlane("cp")
 	maintainer := e.asMaintainer()
 	require.Regexp(t, `3/3 +cp +yes`, maintainer.run(0, "status"))
-	require.Contains(t, maintainer.run(0, "drain", "--check", hosts[0]), "no dry-run eviction was requested")
+	require.Contains(t, maintainer.run(0, "check-drain", hosts[0]), "no dry-run eviction was requested")
 	e.lab.RouteWebhooks(e, harness.FreeAddress(t))
 	e.eventually("status warns", func() bool { return strings.Contains(maintainer.run(0, "status"), "does not reach the eviction guard") })
 	require.Regexp(t, `3/3 +cp +no`, maintainer.run(0, "status"))

@@ -36,7 +36,7 @@ func TestDeletedDataVolumesBlockDrainsAndAreNotRecreatedBlank(t *testing.T) {
 	e.eventually("no disruption is allowed", func() bool { return p.object().Status.DisruptionsAllowed == 0 })
 	require.ErrorContains(t, e.evict("cp-0"), "PersistentVolumeClaim cp-0-etcd is being deleted")
 	host := p.host(0)
-	require.Contains(t, e.run(3, "drain", "--check", host), "unless you can restore the disk")
+	require.Contains(t, e.run(3, "check-drain", host), "unless you can restore the disk")
 
 	e.run(0, "override", host, "--control-plane", e.namespace+"/cp", "--reason", "test")
 	e.kubectl("drain", host, "--ignore-daemonsets", "--delete-emptydir-data", "--force").succeeds()
@@ -97,5 +97,5 @@ func TestRunningVMsAreGuardedAsSoonAsTheyHaveTheLabel(t *testing.T) {
 		err := e.evict("master-1", "All")
 		return err != nil && strings.Contains(err.Error(), "member master-0 of hand is off")
 	})
-	require.Contains(t, e.run(3, "drain", "--check", e.vmi("master-1").Status.NodeName), "member master-0 of hand is off")
+	require.Contains(t, e.run(3, "check-drain", e.vmi("master-1").Status.NodeName), "member master-0 of hand is off")
 }

@@ -76,7 +76,7 @@ func TestPendingMemberBlocksOtherDrains(t *testing.T) {
 	p.waitCondition(v1alpha1.Degraded, "True", "HostMaintenance")
 	p.waitCondition(v1alpha1.Available, "True", "QuorumHeld")
 	require.Equal(t, "true", e.vm("cp-0").Annotations[markers.AwaitsHost])
-	require.Contains(t, e.run(3, "drain", "--check", b), "member cp-0 of cp is pending: it needs "+a+", which is cordoned")
+	require.Contains(t, e.run(3, "check-drain", b), "member cp-0 of cp is pending: it needs "+a+", which is cordoned")
 
 	second := e.drain(b)
 	e.eventually("kubectl shows why the drain waits", func() bool {
@@ -94,7 +94,7 @@ func TestConcurrentDrainsAreSerialized(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp", toleratesSpare)
 	disruptions, before := p.watchDisruptions(), []string{p.host(0), p.host(1), p.host(2)}
-	require.Contains(t, e.run(3, "drain", "--check", before[0], before[1]), "would be down at once")
+	require.Contains(t, e.run(3, "check-drain", before[0], before[1]), "would be down at once")
 	a, b := e.drain(before[0]), e.drain(before[1])
 	require.Contains(t, a.succeeds()+b.succeeds(), deniedByGuard)
 	e.eventually("both have been down", func() bool { return len(strings.Fields(disruptions.String())) == 2 })
@@ -149,9 +149,9 @@ func TestSecondPDBIsReported(t *testing.T) {
 	require.Contains(t, p.waitCondition(v1alpha1.Compliant, "False", "Findings"), "with two PDBs every eviction fails")
 	require.Zero(t, p.object().Status.DisruptionsAllowed)
 	e.waitDenied("cp-0", "cp and theirs")
-	require.Contains(t, e.run(3, "drain", "--check", p.host(0)), "cp and theirs")
+	require.Contains(t, e.run(3, "check-drain", p.host(0)), "cp and theirs")
 	e.remove(foreign)
-	require.Contains(t, e.run(0, "drain", "--check", p.host(0)), "can be drained now")
+	require.Contains(t, e.run(0, "check-drain", p.host(0)), "can be drained now")
 }
 
 func TestInstallationBlocksDrainOnlyUntilTimeout(t *testing.T) {

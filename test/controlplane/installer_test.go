@@ -36,7 +36,7 @@ func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 			require.Contains(t, snippet, want)
 		}
 	}
-	require.Contains(t, e.run(1, append(boot, "--insecure", "--restart")...), "cp-0, cp-1, cp-2: failed: The disks may contain data")
+	require.Contains(t, e.run(1, append(boot, "--insecure", "--accept-risk", "GuestRunning,QuorumLoss")...), "cp-0, cp-1, cp-2: failed: The disks may contain data")
 
 	flags := []string{"cp", "-n", e.namespace, "--insecure"}
 	require.Equal(t, 3, strings.Count(e.run(0, append([]string{"eject"}, flags...)...), ": ejected"))
@@ -120,7 +120,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	for _, member := range []string{"cp-0", "cp-1"} {
 		waitBoot(member, "root")
 		b.waitSystem(member, `"MayHoldData":true`)
-		require.Contains(t, boot(1, member, e.iso(), "--restart"), "use --accept-risk DataOverwritten")
+		require.Contains(t, boot(1, member, e.iso(), "--accept-risk", "GuestRunning"), "use --accept-risk DataOverwritten")
 	}
 
 	b.waitSystem("cp-2", `"State":"Started"`)
@@ -128,7 +128,7 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	for i := range 2 {
 		m := p.waitPhase(i, v1alpha1.MemberHealthy)
 		require.Equal(t, v1alpha1.DataUsed, m.Data)
-		require.Contains(t, boot(1, m.Name, e.iso(), "--restart"), "use --accept-risk DataOverwritten")
+		require.Contains(t, boot(1, m.Name, e.iso(), "--accept-risk", "GuestRunning"), "use --accept-risk DataOverwritten")
 	}
 	stopped := p.waitPhase(2, v1alpha1.MemberInstalling)
 	require.Contains(t, stopped.Message, "booted from CD")
@@ -184,7 +184,7 @@ func TestMemberInAnEjectedLiveISOStaysInstalling(t *testing.T) {
 	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeUnsharedImage(e, "live"))
 	b.waitSystem("cp-0", `"State":"Started"`)
 	e.eventually("the live system is ready", func() bool { return !upSince(e.vmi("cp-0")).IsZero() })
-	e.run(0, "eject", "cp", "-n", e.namespace, "--insecure", "--force")
+	e.run(0, "eject", "cp", "-n", e.namespace, "--insecure", "--accept-risk", "InstallerNeedsImage")
 
 	harness.Consistently(e, 5*time.Second, func() bool { return e.evict("cp-0", "All") != nil }, "the guard refuses the eviction")
 	require.Equal(t, v1alpha1.DataFirstInstallation, p.waitPhase(0, v1alpha1.MemberInstalling).Data)

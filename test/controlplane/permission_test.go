@@ -58,7 +58,7 @@ func TestControllerStartsOnlyWithItsPermissionsAndStaysInServiceWithout(t *testi
 	t.Log("later")
 	e.withdrawEvictionLease()
 	e.waitDenied("cp-0", "failed to evaluate the eviction")
-	require.Contains(t, e.run(3, "drain", "--check", p.host(0)), "failed to evaluate the eviction")
+	require.Contains(t, e.run(3, "check-drain", p.host(0)), "failed to evaluate the eviction")
 	e.waitReadiness(r, http.StatusOK, missing)
 	metrics := r.Metrics.Get(t, "/metrics").Text
 	require.Contains(t, metrics, "\nkubevirt_redfish_controller_missing_permissions 2\n")

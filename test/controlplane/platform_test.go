@@ -84,7 +84,7 @@ func (s site) endHiddenInstallation(p plane, index int) {
 	s.eventually(name+" has booted its disk, and asks for an eject", func() bool {
 		return s.vmi(name).Annotations[guest.KeyBootedFrom] == "root" && strings.Contains(p.object().Status.Members[index].Message, "eject the ISO")
 	})
-	s.run(0, "eject", p.name, "-n", s.namespace, "--member", name, "--insecure", "--force")
+	s.run(0, "eject", p.name, "-n", s.namespace, "--member", name, "--insecure", "--accept-risk", "InstallerNeedsImage")
 }
 
 func (s site) checkBackedUpDisks(p plane) {
@@ -101,7 +101,7 @@ func (s site) checkBackedUpDisks(p plane) {
 
 func (s site) drainOneNode(p plane) {
 	disruptions, node := p.watchDisruptions(), p.host(0)
-	s.run(0, "drain", "--check", node)
+	s.run(0, "check-drain", node)
 	s.drain(node).succeeds()
 	s.kubectl("uncordon", node).succeeds()
 	p.waitHealthy()

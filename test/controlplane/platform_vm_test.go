@@ -86,7 +86,7 @@ func (v plainVM) installTwice(image string) {
 		v.waitBootedFrom("root")
 	}
 	install()
-	boot = append(boot, "--restart", "--reinstall")
+	boot = append(boot, "--accept-risk", "DataOverwritten,GuestRunning")
 	if v.profile.HidesReboots { // the server does not turn on a log that the cluster has turned off
 		require.Contains(v, v.run(0, boot...), "logSerialConsole")
 		v.patch(v.vm(v.name), "spec: {template: {spec: {domain: {devices: {logSerialConsole: true}}}}}")

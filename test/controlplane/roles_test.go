@@ -32,7 +32,7 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 	require.NotContains(t, e.kubectl("get", "clusterrole", "admin", "-o", "json").succeeds(), "hostmaintenances")
 	e.run(0, "snippets", "abi", "cp", "-n", e.namespace, admin)
 	p.patchSpec("paused: true") // so that the requested restarts do not happen
-	e.run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0", admin)
+	e.run(0, "rolling-restart", "cp", "-n", e.namespace, "--member", "cp-0", "--timeout", "0", admin)
 	// The lab lacks the roles that CDI aggregates to admin.
 	e.kubectl("create", "role", "cdi", "--resource=datavolumes", "--verb=get,list,patch,delete").succeeds()
 	e.kubectl("create", "rolebinding", "cdi", "--role=cdi", "--serviceaccount="+e.namespace+":admin").succeeds()
@@ -40,7 +40,7 @@ func TestRolesGrantOnlyWhatTheirUsersNeed(t *testing.T) {
 	e.run(0, "adopt", "hand", "-n", e.namespace, "--selector", markers.Cluster+"=hand", admin)
 
 	t.Log("maintainer")
-	e.asMaintainer().run(0, "restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0")
+	e.asMaintainer().run(0, "rolling-restart", "cp", "-n", e.namespace, "--member", "cp-1", "--timeout", "0")
 	for _, patch := range []string{
 		"spec: {cpu: 1}", "metadata: {labels: {a: b}}", "metadata: {annotations: {a: b}}", "metadata: {finalizers: [example.com/a]}",
 	} {

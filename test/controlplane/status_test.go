@@ -32,7 +32,7 @@ func TestMaintenanceCanBeScriptedAndATenantCanWatchIt(t *testing.T) {
 	e.kubectl("wait", "hm/kernel", "--for=condition=Held", "--timeout=3m").succeeds()
 	e.kubectl("wait", "hm/kernel", `--for=jsonpath={.status.hosts[?(@.name=="`+host+`")].step}=Holding`, "--timeout=3m").succeeds()
 	e.eventually("the watch shows the drain", func() bool { return strings.Contains(watch.Out.String(), "QuorumHeld") })
-	require.Contains(t, maintainer.run(3, "drain", "--check", "node/"+p.host(1), "-o", "json"), `"safe": false`)
+	require.Contains(t, maintainer.run(3, "check-drain", "node/"+p.host(1), "-o", "json"), `"safe": false`)
 	maintainer.run(0, "release", "node/"+host)
 	e.kubectl("wait", "hm/kernel", "--for=condition=Complete", "--timeout=3m").succeeds()
 	require.Zero(t, watch.Terminate(t))

@@ -33,7 +33,7 @@ func TestEvictionWaitsWhileTargetUpdatesItself(t *testing.T) {
 
 	target.Report(harness.OpenShiftState{Cordoned: true, MachineConfigState: "Working"})
 	e.waitDenied("cp-1", "member cp-0 of cp is healthy, but the machine-config operator is updating its node")
-	require.Contains(t, e.run(3, "drain", "--check", p.host(1)), "machine-config operator is updating")
+	require.Contains(t, e.run(3, "check-drain", p.host(1)), "machine-config operator is updating")
 	require.NoError(t, e.evict("cp-0", "All"), "it is going down in any case")
 
 	target.Report(harness.OpenShiftState{NewRevision: true})
@@ -79,7 +79,7 @@ func TestGoodVerdictExpiresWhileVMsCannotBeWritten(t *testing.T) {
 	target.Report(harness.OpenShiftState{UnhealthyEtcd: "cp-0"})
 	e.waitDenied("cp-1", "health check is too old")
 	p.waitPhase(1, v1alpha1.MemberUnknown)
-	require.Contains(t, e.run(3, "drain", "--check", p.host(1)), "health check is too old")
+	require.Contains(t, e.run(3, "check-drain", p.host(1)), "health check is too old")
 
 	e.remove(webhook)
 	e.waitDenied("cp-1", "member cp-0 of cp is unhealthy")
@@ -100,7 +100,7 @@ func TestGuestsWithoutAgentAreJudgedByTarget(t *testing.T) {
 
 	target.Report(harness.OpenShiftState{BootID: "first", UnhealthyEtcd: "cp-0"})
 	e.waitDenied("cp-1", "member cp-0 of cp is unhealthy: target cluster reports its etcd member as unavailable")
-	require.Contains(t, e.run(3, "drain", "--check", p.host(1)), "member cp-0 of cp is unhealthy")
+	require.Contains(t, e.run(3, "check-drain", p.host(1)), "member cp-0 of cp is unhealthy")
 	target.Report(harness.OpenShiftState{BootID: "first"})
 	e.eventually("all are protected", func() bool {
 		return !slices.ContainsFunc([]string{"cp-0", "cp-1", "cp-2"}, func(name string) bool { return e.vm(name).Annotations[markers.HealthyVMI] == "" })
@@ -114,5 +114,5 @@ func TestGuestsWithoutAgentAreJudgedByTarget(t *testing.T) {
 	e.waitDenied("cp-1", "has not reported since the VM restarted") // the target still shows the old guest as ready
 	target.Report(harness.OpenShiftState{BootID: "second"})
 	p.waitPhase(0, v1alpha1.MemberHealthy)
-	e.run(0, "drain", "--check", p.host(1))
+	e.run(0, "check-drain", p.host(1))
 }

@@ -40,7 +40,7 @@ func TestEveryExamplePassesTheArgumentParser(t *testing.T) {
 
 func TestMistakesInExamplesAreFound(t *testing.T) {
 	for page, want := range map[string]string{
-		"Use `kubevirt-redfish boot prod --member prod-0 --restart`.":     "--iso",
+		"Use `kubevirt-redfish boot prod --member prod-0 --dry-run`.":     "--iso",
 		"```sh\nbin/kubevirt-redfish status \\\n  --wach # comment\n```":  "--wach",
 		"```sh\ntrue && kubevirt-redfish stats > file\n```":               "unknown command",
 		"```console\n$ kubevirt-redfish lint --boot-mode 'U EFI'\n```":    "--boot-mode",

@@ -46,7 +46,7 @@ func TestDebianBootsAfterItsInstallerAndAfterAPowerCycle(t *testing.T) {
 	v.followConsole(want, timeout)
 	v.command("power", "off", "--force")
 
-	require.NotContains(t, v.command("boot", "--reinstall", "--iso", filepath.Join(labState, "distro/debian.iso")), "EFI boot entries")
+	require.NotContains(t, v.command("boot", "--accept-risk", "DataOverwritten", "--iso", filepath.Join(labState, "distro/debian.iso")), "EFI boot entries")
 	want = append(want, "boot debian-installer", "installed", "boot debian "+token+" 1")
 	v.followConsole(want, installTimeout)
 	require.Equal(t, "Disabled", v.system().Boot.BootSourceOverrideEnabled)

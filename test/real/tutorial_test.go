@@ -66,7 +66,7 @@ func TestOneCommandInstallsALocalISOAfterHelmInstall(t *testing.T) {
 	})
 	t.Run("an interrupted upload leaves a running VM as it was", func(t *testing.T) {
 		v := &vm{t, c, tutorialNamespace, installed.name}
-		v.requireInterruptedUploadLeavesNothing("--restart", "--reinstall")
+		v.requireInterruptedUploadLeavesNothing("--accept-risk", "DataOverwritten,GuestRunning")
 	})
 	kubectl(t, "-n", tutorialNamespace, "delete", "vm", installed.name, "--cascade=foreground", "--timeout", timeout.String())
 
@@ -129,7 +129,7 @@ func testReinstallationOnLocalStorage(t *testing.T, c *cluster) {
 	v.awaitSpentImage()
 	t.Logf("the VMI after the installer's reboot still tries the image: %t", triesImage(&v.vmi().Spec))
 
-	v.bootLocalISO("--restart", "--reinstall")
+	v.bootLocalISO("--accept-risk", "DataOverwritten,GuestRunning")
 	want := slices.Repeat(oneInstallation, 2)
 	// The previous guest may notice the power button before its power is cut.
 	boots := func() []string {

@@ -56,8 +56,6 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, "Look for the VM in this `NAMESPACE`. The default comes from the kubeconfig context.")
 	cmdutil.AddSelectorFlag(cmd)
 	f.bmc.AddTo(cmd)
-	cmd.Flags().StringVar(&f.bmc.URL, "url", "", "This is an older form of --bmc-url `URL`.")
-	cmd.Flags().Lookup("url").Hidden = true // the released name of --bmc-url
 	cmd.Flags().DurationVar(&f.timeout, "timeout", 0,
 		"Give up if the VM and the server are not found within this `TIME`. By default, there is no limit.")
 	withCluster := factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {

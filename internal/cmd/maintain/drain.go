@@ -27,33 +27,27 @@ control planes, and says what would block the drain. It changes nothing.
 The exit code is 0 if the drain is safe, 3 if it is not, 1 if the check could
 not run, and 2 if the command line is invalid.`
 
-// NewDrainCommand returns the command drain.
+// NewDrainCommand returns the command check-drain.
 func NewDrainCommand(factory cmdutil.Factory) *cobra.Command {
 	var format cmdutil.Format
-	var check bool
 	cmd := &cobra.Command{
-		Use:     "check-drain NODE...",
-		Aliases: []string{"drain"},
-		Short:   "Check whether nodes can be drained now",
-		Long:    checkDrainHelp,
+		Use:        "check-drain NODE...",
+		SuggestFor: []string{"drain"},
+		Short:      "Check whether nodes can be drained now",
+		Long:       checkDrainHelp,
 		Example: cmdutil.Example(
 			"# Check one node",
 			"check-drain node-1",
 			"# Check whether two nodes can be drained together",
 			"check-drain node/node-1 node/node-4 -o json",
 		),
-		Args: func(cmd *cobra.Command, args []string) error {
-			if cmd.CalledAs() == "drain" && !check { // success would suggest that the nodes are empty
-				return errors.New("use maintain to drain nodes, or check-drain to see whether that is safe")
-			}
+		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("check-drain requires node names")
 			}
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&check, "check", false, "Confirm that the older name drain is meant as check-drain.")
-	cmd.Flags().Lookup("check").Hidden = true
 	cmdutil.AddOutputFlag(cmd, &format, cmdutil.Wide)
 	withRunner(factory, cmd, nil, func(ctx context.Context, c runner, args []string) error {
 		c.wide = format == cmdutil.Wide

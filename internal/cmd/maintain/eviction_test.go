@@ -17,7 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-// evictionAPI describes how the API server answers the dry runs of drain --check.
+// evictionAPI describes how the API server answers the dry runs of check-drain.
 type evictionAPI struct {
 	denial                          string
 	forbidden, overridden, guardOff bool

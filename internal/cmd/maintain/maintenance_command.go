@@ -41,9 +41,10 @@ that already exists, give --name and --follow but no nodes.`
 func NewMaintainCommand(factory cmdutil.Factory) *cobra.Command {
 	var o maintainOptions
 	cmd := &cobra.Command{
-		Use:   "maintain NODE...",
-		Short: "Drain nodes one at a time, and keep the control planes available",
-		Long:  maintainHelp,
+		Use:        "maintain NODE...",
+		SuggestFor: []string{"drain"},
+		Short:      "Drain nodes one at a time, and keep the control planes available",
+		Long:       maintainHelp,
 		Example: cmdutil.Example(
 			"# Maintain two nodes in turn, and show the progress",
 			"maintain node-1 node-2 --follow",

@@ -17,14 +17,14 @@ member only while all the others are healthy.
 The command shows the progress. The controller does the work, so the restart
 goes on if you interrupt the command.`
 
-// NewRestartCommand returns the command restart.
+// NewRestartCommand returns the command rolling-restart.
 func NewRestartCommand(factory cmdutil.Factory) *cobra.Command {
 	var o RestartOptions
 	cmd := &cobra.Command{
-		Use:     "rolling-restart NAME",
-		Aliases: []string{"restart"},
-		Short:   "Restart a control plane's VMs one at a time",
-		Long:    restartHelp,
+		Use:        "rolling-restart NAME",
+		SuggestFor: []string{"restart"},
+		Short:      "Restart a control plane's VMs one at a time",
+		Long:       restartHelp,
 		Example: cmdutil.Example(
 			"# Restart all members",
 			"rolling-restart prod -n cp1",

@@ -181,10 +181,6 @@ func flagWords(flag *pflag.Flag) (words []string) {
 
 func (f *snippetFlags) parseSelection(cmd *cobra.Command, args []string) (err error) {
 	kinds, hasSelector := text.Strings(Kinds()), cmd.Flags().Changed("selector")
-	if len(args) > 0 && args[0] == "agent" { // its released name, which suggests the Agent-based Installer
-		cmdutil.Warn(cmd, "agent means hosted, for the workers of a HyperShift cluster; for the Agent-based Installer, use abi")
-		args = append([]string{"hosted"}, args[1:]...)
-	}
 	if len(args) == 2 {
 		f.name = args[1]
 	}

@@ -84,7 +84,7 @@ func TestNewVMThatMayHoldDataIsAddedAloneByTheAdvisedCommand(t *testing.T) {
 func TestAdvisedCommandRepeatsEveryFlagAsOneWord(t *testing.T) {
 	p := newExamplePool(t)
 	p.inspect()
-	_, warnings := p.run(t, "agent prod --member worker-1,worker-2 --as it's --as-group a --as-group $b --reinstall=false"+poolFlags)
+	_, warnings := p.run(t, "hosted prod --member worker-1,worker-2 --as it's --as-group a --as-group $b --reinstall=false"+poolFlags)
 	require.Contains(t, warnings, `: kubevirt-redfish snippets hosted prod --as 'it'\''s' --as-group a --as-group '$b' --bmc-url https://bmc.example.com `+
 		"--insecure --selector 'role=worker' --target-namespace agents --member worker-2 --reinstall\n")
 }
@@ -119,18 +119,4 @@ func TestWorkersAreOnAndCleanedAndUpgradeWithoutASpare(t *testing.T) {
 	}
 	out, _ := p.run(t, "capm3"+poolFlags)
 	require.Contains(t, out, "rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")
-}
-
-func TestKindAgentSaysWhichInstallerItIsFor(t *testing.T) {
-	const warning = "agent means hosted, for the workers of a HyperShift cluster; for the Agent-based Installer, use abi"
-	p := newExamplePool(t)
-	hosted, warnings := p.run(t, "hosted"+poolFlags)
-	require.NotContains(t, warnings, warning)
-	out, warnings := p.run(t, "agent"+poolFlags)
-	require.Equal(t, hosted, out)
-	require.Contains(t, warnings, warning)
-
-	_, warnings, err := p.try(t, "agent prod --pull-secret pull-secret.json")
-	require.ErrorContains(t, err, "apply only to abi")
-	require.Contains(t, warnings, warning)
 }

@@ -10,15 +10,12 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 type bootFlags struct {
 	targetFlags
-	image imageFlags
-	// restart allows VMs that are not off, and reinstall those whose disks may contain data.
-	restart, reinstall bool
-	options            bootOptions
+	image   imageFlags
+	options bootOptions
 }
 
 const bootHelp = `Boots VMs from an ISO once, for example to install an operating system. The
@@ -55,8 +52,6 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	f.addTo(cmd, 30*time.Minute)
 	f.image.addTo(cmd)
-	addOlderFlag(cmd, &f.restart, "restart", risk.GuestRunning)
-	addOlderFlag(cmd, &f.reinstall, "reinstall", risk.DataOverwritten)
 	cmd.Flags().BoolVar(&f.options.diskFirst, "disk-first", false,
 		"Try the disk first, so that the ISO boots only while the disk has nothing to boot. "+
 			"Use this if KubeVirt lacks rebootPolicy, as before 1.9, where the installer's reboot would start the ISO again.")
@@ -72,12 +67,9 @@ func (f *bootFlags) boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 		return fmt.Errorf("--disk-first %w", bmcaccess.ErrNeedsKubernetes)
 	}
 	o.cluster = c.Client
-	p := permission{ask: f.ask}
-	restartsWholePlane := f.restart && f.namesWholePlane()
-	p.accepted = f.accepted.with(risk.GuestRunning, f.restart).with(risk.DataOverwritten, f.reinstall).with(risk.QuorumLoss, restartsWholePlane)
 	if o.image, err = f.image.open(ctx, cmd, c); err != nil {
 		return err
 	}
 	defer o.image.close()
-	return vms.boot(ctx, cmd.OutOrStdout(), o, p)
+	return vms.boot(ctx, cmd.OutOrStdout(), o, permission{accepted: f.accepted, ask: f.ask})
 }

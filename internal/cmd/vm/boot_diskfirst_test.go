@@ -38,8 +38,8 @@ var noLogs = sim.Rule{Resource: "pods/log", Deny: true}
 
 func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
 	t.Parallel()
-	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --restart"), loopWarning)
-	out := secondAttempt(t, noLogs).boot(t, "vm/prod-0 --restart")
+	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --accept-risk GuestRunning"), loopWarning)
+	out := secondAttempt(t, noLogs).boot(t, "vm/prod-0 --accept-risk GuestRunning")
 	require.Regexp(t, "(?s)prod-0: warning: [^\n]*pods/log[^\n]*--disk-first.*prod-0: inserting", out)
 	require.Contains(t, out, "when the installer has finished, restart it")
 }
@@ -47,7 +47,7 @@ func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
 func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	t.Parallel()
 	s := secondAttempt(t, noLogs)
-	out := s.boot(t, "vm/prod-0 --restart --disk-first")
+	out := s.boot(t, "vm/prod-0 --accept-risk GuestRunning --disk-first")
 	require.NotContains(t, out, loopWarning)
 	require.Contains(t, out, "the ISO runs only if the disk does not boot")
 	vm, vmi := s.firstMember(t)

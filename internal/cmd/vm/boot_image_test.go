@@ -125,7 +125,7 @@ func TestDryRunShowsTheRisksAndChangesNothing(t *testing.T) {
 		require.Equal(t, `prod-0: warning: The disks may contain data, which the ISO may overwrite: the controller has no record that they are unused.
 prod-0: after the installer reboots, the VM starts from its disk "root"
 no check has failed; nothing was changed (dry run)
-`, s.run(t, "boot vm/prod-0 --reinstall --dry-run --iso "+source))
+`, s.run(t, "boot vm/prod-0 --accept-risk DataOverwritten --dry-run --iso "+source))
 	}
 	require.Zero(t, s.writes.Load())
 }

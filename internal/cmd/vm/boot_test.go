@@ -17,29 +17,29 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-func TestBootingAgainRequiresRestartAndReinstall(t *testing.T) {
+func TestBootingAgainRequiresConsentToEachRisk(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.Equal(t, 3, strings.Count(s.boot(t, "prod"), ": started"))
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
-	require.Contains(t, s.boot(t, "prod --reinstall"), "prod-0, prod-1, prod-2: failed: The VM is not off, so it must restart to boot the ISO. That cuts the power, without a shutdown. "+
+	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten"), "prod-0, prod-1, prod-2: failed: The VM is not off, so it must restart to boot the ISO. That cuts the power, without a shutdown. "+
 		"To go ahead anyway, use --accept-risk GuestRunning, or select others with --member.")
-	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --restart"))
+	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --accept-risk GuestRunning"))
 	require.Equal(t, writes, s.writes.Load())
 	s.iso = s.images + "/b.iso"
-	require.NotContains(t, s.boot(t, "prod --member prod-1 --restart --reinstall"), "error")
+	require.NotContains(t, s.boot(t, "prod --member prod-1 --accept-risk DataOverwritten,GuestRunning"), "error")
 	require.Equal(t, first, s.waitForCDBoot(t, 0))
 	require.NotEqual(t, second, s.waitForCDBoot(t, 1))
 }
 
-func TestBootOverwritesDisksThatMayHoldDataOnlyWithReinstall(t *testing.T) {
+func TestBootOverwritesDisksThatMayHoldDataOnlyWithConsent(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)
 	for _, selection := range []string{"prod", "vm/prod-0 vm/prod-1 vm/prod-2", "-l vcp-cluster=prod"} {
 		require.Regexp(t, "(?s)prod-0: failed: The disks may contain data.*checks failed for prod-0$", s.boot(t, selection))
 	}
 	require.Zero(t, s.writes.Load())
-	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall"), ": started"))
+	require.Equal(t, 3, strings.Count(s.boot(t, "prod --accept-risk DataOverwritten"), ": started"))
 }
 
 func TestFailuresAreReportedAndLeaveNoOverride(t *testing.T) {
@@ -129,7 +129,7 @@ func TestAWrongURLLeavesTheImageOfARunningInstaller(t *testing.T) {
 	require.NotContains(t, s.boot(t, "vm/prod-0"), "error")
 	running := s.waitForCDBoot(t, 0)
 	for _, name := range []string{"/missing.iso", "/vanishing.iso"} {
-		require.Regexp(t, "failed: .*404", s.run(t, "boot vm/prod-0 --restart --iso "+s.images+name))
+		require.Regexp(t, "failed: .*404", s.run(t, "boot vm/prod-0 --accept-risk GuestRunning --iso "+s.images+name))
 		require.Contains(t, s.run(t, "power status prod"), s.iso)
 		require.Equal(t, running, s.waitForCDBoot(t, 0))
 	}
@@ -146,9 +146,9 @@ func TestEveryRequestThatIsSafeToRepeatOutlastsAnOutage(t *testing.T) {
 	require.Regexp(t, "(?s)retrying: BMC returned 503.*: started", s.boot(t, "vm/prod-0"))
 	s.waitForCDBoot(t, 0)
 	seen.Clear()
-	require.Regexp(t, "prod-0: ejected\n$", s.run(t, "eject vm/prod-0 --force"))
+	require.Regexp(t, "prod-0: ejected\n$", s.run(t, "eject vm/prod-0 --accept-risk InstallerNeedsImage"))
 	seen.Clear()
-	require.Regexp(t, "prod-0: Off\n$", s.run(t, "power off vm/prod-0 --force"))
+	require.Regexp(t, "prod-0: Off\n$", s.run(t, "power off vm/prod-0 --accept-risk InstallerNeedsImage"))
 }
 
 // A restart that was answered with 503 may have happened.
@@ -158,7 +158,7 @@ func TestARestartIsNeverRepeated(t *testing.T) {
 	require.NotContains(t, s.run(t, "power on vm/prod-0"), "error")
 	failing.Store(true)
 	s.writes.Store(0)
-	require.Contains(t, s.boot(t, "vm/prod-0 --restart"), "may have been accepted (BMC returned 503")
+	require.Contains(t, s.boot(t, "vm/prod-0 --accept-risk GuestRunning"), "may have been accepted (BMC returned 503")
 	require.Contains(t, s.run(t, "power restart vm/prod-0"), "failed: BMC returned 503 Service Unavailable; the restart may have happened")
 	require.EqualValues(t, 2, s.writes.Load())
 }
@@ -184,7 +184,7 @@ func TestALostResponseDoesNotRepeatAnInstallerThatHasPoweredOff(t *testing.T) {
 	s.waitForCDBoot(t, 0)
 	<-accepted
 	poll.Until(t, func() bool { return !s.hasOverride(t, 0) }, testwait.Timeout, pollInterval)
-	require.NotContains(t, s.run(t, "power off vm/prod-0 --force"), "error")
+	require.NotContains(t, s.run(t, "power off vm/prod-0 --accept-risk InstallerNeedsImage"), "error")
 	close(lose)
 	require.Contains(t, <-out, "the ISO could boot twice")
 	require.EqualValues(t, 1, boots.Load())

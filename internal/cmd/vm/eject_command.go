@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 const ejectHelp = `Ejects the ISO from each VM's virtual CD drive, which frees the volume that
@@ -22,7 +21,7 @@ name the risk in --accept-risk.`
 // NewEjectCommand returns the command eject.
 func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 	f := targetFlags{factory: factory}
-	var force, clearAny bool
+	var clearAny bool
 	cmd := &cobra.Command{
 		Use:   "eject NAME|vm/NAME...",
 		Short: "Eject the ISO from VMs",
@@ -36,9 +35,8 @@ func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {
 		Args: f.validate,
 	}
 	f.addTo(cmd, 10*time.Minute)
-	addOlderFlag(cmd, &force, "force", risk.InstallerNeedsImage)
 	cmd.Flags().BoolVar(&clearAny, "clear-override", false, "Also clear a boot override that selects the network or a disk.")
 	return f.withTargets(cmd, cmdutil.Always, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
-		return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: f.accepted.with(risk.InstallerNeedsImage, force), ask: f.ask}, clearAny)
+		return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: f.accepted, ask: f.ask}, clearAny)
 	})
 }

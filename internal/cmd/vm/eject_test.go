@@ -41,7 +41,7 @@ func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {
 	require.Zero(t, s.writes.Load())
 	require.Regexp(t, `nextBoot:\s+- the virtual CD\s+- disk root\n`, s.run(t, "power status vm/prod-0 -o yaml"))
 
-	require.NotContains(t, s.run(t, "power on vm/prod-0 --reinstall"), "error")
+	require.NotContains(t, s.run(t, "power on vm/prod-0 --accept-risk DataOverwritten"), "error")
 	s.waitForCDBoot(t, 0)
 }
 

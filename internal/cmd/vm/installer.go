@@ -27,7 +27,6 @@ type Installer struct{ flags bootFlags }
 func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
 	i := &Installer{}
 	i.flags.factory = factory
-	i.flags.reinstall = true
 	i.flags.image.addTo(cmd)
 	i.flags.accepted.addTo(cmd)
 	i.flags.bmc.AddTo(cmd)
@@ -121,6 +120,7 @@ func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 	if err != nil {
 		return err
 	}
+	i.flags.accepted = i.flags.accepted.with(risk.DataOverwritten)
 	return i.flags.boot(ctx, cmd, c, vms)
 }
 

@@ -31,7 +31,6 @@ type powerFlags struct {
 	targetFlags
 	action     string
 	all, force bool
-	reinstall  bool
 	output     cmdutil.Format
 }
 
@@ -74,7 +73,6 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 		"Confirm that you mean to stop or restart all VMs that match --selector, or a whole control plane. "+
 			"A whole control plane then loses quorum.")
 	cmd.Flags().BoolVar(&f.force, "force", false, "Cut the power at once, without asking the guest to shut down.")
-	addOlderFlag(cmd, &f.reinstall, "reinstall", risk.DataOverwritten)
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
 		if f.action == "status" {
@@ -102,8 +100,11 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (consent, error) {
 	isWhole := f.namesWholePlane() || isWholePlane(all)
 	needsAll := f.stops() && f.vms.Labels != nil && len(all) > 1
+	if f.all && isWhole {
+		return f.accepted.with(risk.QuorumLoss), nil
+	}
 	if f.all || !needsAll {
-		return f.accepted.with(risk.QuorumLoss, f.all && isWhole).with(risk.DataOverwritten, f.reinstall), nil
+		return f.accepted, nil
 	}
 	remedy := "which also needs " + acceptFlag(risk.QuorumLoss)
 	if isWhole {

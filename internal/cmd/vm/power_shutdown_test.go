@@ -23,7 +23,7 @@ func TestOnlyAGracefulResetWarnsFirstOfAMissingGracePeriod(t *testing.T) {
 	s := startWithGracePeriod(t, 0)
 	const field = "terminationGracePeriodSeconds"
 	require.NotContains(t, s.run(t, "power restart vm/prod-0 --force"), field)
-	require.NotContains(t, s.boot(t, "vm/prod-0 --restart --dry-run"), field)
+	require.NotContains(t, s.boot(t, "vm/prod-0 --accept-risk GuestRunning --dry-run"), field)
 	require.Regexp(t, "(?s)warning: .*"+field+".*sending reset.*: On\n$", s.run(t, "power restart vm/prod-0"))
 	require.Regexp(t, "(?s)warning: .*"+field+".*sending reset.*: Off\n$", s.run(t, "power off vm/prod-0"))
 }

@@ -58,7 +58,7 @@ func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	require.Contains(t, s.run(t, "eject vm/prod-1"), "use --accept-risk InstallerNeedsImage.")
 	require.Equal(t, 2, strings.Count(s.run(t, "power status prod"), s.iso))
 
-	out := s.run(t, "eject prod --force")
+	out := s.run(t, "eject prod --accept-risk InstallerNeedsImage")
 	const accepted = "prod-1: warning: An installer may still need the ISO."
 	require.ElementsMatch(t, []string{accepted, "prod-0: ejected", "prod-1: ejected", "prod-2: no ISO is inserted", ""}, strings.Split(out, "\n"))
 	require.NotContains(t, s.run(t, "power status prod"), s.iso)

@@ -73,16 +73,16 @@ func TestRefusalOfBootNamesAFlagThatAcceptsAllItsRisks(t *testing.T) {
 	s := newHealthyEnv(t, "Warn")
 	require.Regexp(t, "no quorum.*cuts the power.*use --accept-risk DataOverwritten,QuorumLoss,GuestRunning, or", s.boot(t, "prod"))
 	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten,QuorumLoss,GuestRunning --dry-run"), "no check has failed")
-	require.NotContains(t, s.boot(t, "prod --member prod-0 --reinstall"), "quorum")
-	require.Contains(t, s.boot(t, "prod --member prod-0,prod-1 --reinstall --restart"), "use --accept-risk QuorumLoss")
-	require.Contains(t, s.boot(t, "prod --reinstall --restart --dry-run"), "no check has failed")
+	require.NotContains(t, s.boot(t, "prod --member prod-0 --accept-risk DataOverwritten"), "quorum")
+	require.Contains(t, s.boot(t, "prod --member prod-0,prod-1 --accept-risk DataOverwritten,GuestRunning"), "use --accept-risk QuorumLoss")
+	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten,GuestRunning"), "use --accept-risk QuorumLoss", "naming a control plane accepts nothing")
 	require.Zero(t, s.writes.Load())
 }
 
 func TestNothingIsSentIfResetProtectionWouldRefuseAPart(t *testing.T) {
 	s := newHealthyEnv(t, "Refuse")
 	const refusal = "(?s)Reset protection.*nothing was changed"
-	require.Regexp(t, refusal, s.boot(t, "prod --reinstall --restart"))
+	require.Regexp(t, refusal, s.boot(t, "prod --accept-risk DataOverwritten,GuestRunning,QuorumLoss"))
 	require.Regexp(t, refusal, s.run(t, "power off prod --all --accept-risk ResetRefused"))
 	for _, vm := range s.VMs { // as the command sees them
 		vm.Annotations[markers.ResetProtection] = "Refuse"

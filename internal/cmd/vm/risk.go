@@ -23,25 +23,14 @@ func (c *consent) addTo(cmd *cobra.Command) {
 		"Accept the risks with these `IDS` without a question. A refusal names the IDs that you need. Separate several with commas.")
 }
 
-// with returns a copy that also accepts the risk, if the flag that stands for it is set.
-func (c consent) with(id risk.ID, flag bool) consent {
-	if !flag {
-		return c
-	}
-	return append(slices.Clone(c), string(id))
-}
+// with returns a copy that also accepts the risk.
+func (c consent) with(id risk.ID) consent { return append(slices.Clone(c), string(id)) }
 
 func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
 
 // acceptFlag returns the flag that accepts the risks, as the user would type it.
 func acceptFlag(ids ...risk.ID) string {
 	return "--accept-risk " + strings.Join(text.Strings(ids), ",")
-}
-
-// addOlderFlag adds a released flag that is short for --accept-risk. The help leaves it out, so that there is one way to learn.
-func addOlderFlag(cmd *cobra.Command, isSet *bool, name string, id risk.ID) {
-	cmd.Flags().BoolVar(isSet, name, false, "This is an older form of "+acceptFlag(id)+".")
-	cmd.Flags().Lookup(name).Hidden = true
 }
 
 // riskRemedies replaces the resolutions for which there is a flag.

@@ -38,7 +38,7 @@ func TestWithAReleasedServerBootAndEjectStillAskForConsent(t *testing.T) {
 	require.Contains(t, s.boot(t, "vm/prod-2"), ": started")
 	require.Contains(t, s.boot(t, "vm/prod-2"), "use --accept-risk GuestRunning")
 	require.Contains(t, s.run(t, "eject vm/prod-2"), "use --accept-risk InstallerNeedsImage")
-	require.Equal(t, 3, strings.Count(s.boot(t, "prod --reinstall --restart"), ": started"))
+	require.Equal(t, 3, strings.Count(s.boot(t, "prod --accept-risk DataOverwritten,GuestRunning"), ": started"))
 }
 
 func TestWithAReleasedServerPowerStillSparesADeletedDisk(t *testing.T) {
