@@ -41,7 +41,7 @@ func (e *StatusError) Error() string {
 	}
 }
 
-// errorBody is a Redfish error. Oem is absent from those of earlier releases, and if there is only the registry's sentence.
+// errorBody is a Redfish error. Oem is absent if there is only the registry's sentence.
 type errorBody struct {
 	Code, Message string
 	Info          []struct {

@@ -30,19 +30,15 @@ type Warnings struct {
 	Unchecked string
 }
 
-// CheckedHeader is "true" or "false" in the response to a dry run with a URL. A 204 alone proves no check, since earlier
-// releases also send it for an image that they could not read. With "false", the last warning says why.
+// CheckedHeader is "true" or "false" in the response to a dry run with a URL. With "false", the last warning says why.
 const CheckedHeader = "X-Image-Checked"
-
-// uncheckedPrefix must not be reworded, because released commands match it.
-const uncheckedPrefix = "The image could not be checked: "
 
 // Unchecked returns the warning about a check that was not completed, or "" if cause is nil.
 func Unchecked(cause error) string {
 	if cause == nil {
 		return ""
 	}
-	return uncheckedPrefix + cause.Error() + "."
+	return "The image could not be checked: " + cause.Error() + "."
 }
 
 const uploadScheme = "upload:"

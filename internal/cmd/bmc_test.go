@@ -32,16 +32,16 @@ import (
 var bmcCommands = map[string]string{
 	"power status prod": "prod-0   Off",
 	"eject prod":        "prod-0: no ISO is inserted",
-	"boot prod --iso http://images.example.test/a.iso": "prod-0: failed: the server lacks the action KubeVirt.BootImage; upgrade it",
+	"boot prod --iso http://images.example.test/a.iso": "prod-0: failed: the BMC has accepted the action without a task",
 	"list":                   "prod-0   Off",
 	"console vm/prod-0":      "offers no serial console",
 	"console -l vcp-cluster": "offers no serial console",
 	"preflight -f -":         "bmc: Each member's BMC has a trusted certificate",
 }
 
-// mockBMC reports a system that is off, and has no OEM action.
+// mockBMC reports a system that is off.
 func mockBMC(w http.ResponseWriter, _ *http.Request) {
-	_, _ = io.WriteString(w, `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0"}}}`)
+	_, _ = io.WriteString(w, `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`)
 }
 
 // runOnMember runs a command on a control plane with one member whose BMC is at service. It returns all output.
@@ -149,7 +149,7 @@ func TestNoBMCCommandPrintsTheServersTerminalEscapes(t *testing.T) {
 func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 	const messages = `[{"Message": "Started.", "MessageSeverity": "OK"}, {"Message": "Quorum is lost.", "MessageSeverity": "Warning"}]`
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body := `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0"}}, "Actions": {"Oem": {"#KubeVirt.BootImage": {}}}}`
+		body := `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`
 		switch path.Ext(r.URL.Path) {
 		case ".Reset":
 			body = `{"error": {"@Message.ExtendedInfo": ` + messages + `}}`

@@ -14,7 +14,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/google/uuid"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -68,14 +67,14 @@ func TestEveryCommandIsClassifiedByHowItChangesVMs(t *testing.T) {
 // site is a simulated cluster with a server and the control plane cp1/prod. Two sites differ only in UIDs: they have the
 // same names, firmware UUIDs, passwords and certificate.
 type site struct {
-	simulator  *sim.Server
-	product    *e2e.Product
-	kubeSystem types.UID
-	vms        []types.UID
+	simulator *sim.Server
+	product   *e2e.Product
+	vms       []types.UID
 	// secure and plain lead to the product.
 	secure, plain   *httptest.Server
-	isReleased      atomic.Bool
 	changes, logins atomic.Int64
+	// omitted holds the name of a property that the server does not publish.
+	omitted atomic.Value
 }
 
 func newSite(t *testing.T) *site {
@@ -83,7 +82,7 @@ func newSite(t *testing.T) *site {
 	simulator, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet()})
 	require.NoError(t, err)
 	t.Cleanup(simulator.Close)
-	s := &site{simulator: simulator, kubeSystem: types.UID(uuid.NewString())}
+	s := &site{simulator: simulator}
 	config := simulator.RESTConfig()
 	config.ContentType = "application/json"
 	cluster, err := client.New(config, client.Options{Scheme: hosting.Scheme()})
@@ -103,6 +102,8 @@ func newSite(t *testing.T) *site {
 	return s
 }
 
+const sessions = "/redfish/v1/SessionService/Sessions"
+
 // changeArrived is the answer to a change, so that all commands find the same state.
 const changeArrived = "the change has arrived"
 
@@ -110,6 +111,10 @@ const changeArrived = "the change has arrived"
 func (s *site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.Header.Get("Authorization") != "" {
 		s.logins.Add(1)
+	}
+	if strings.HasPrefix(r.URL.Path, sessions) { // logging in or out changes no VM
+		w.Header().Set("Location", sessions+"/1")
+		return
 	}
 	if r.Method != http.MethodGet || r.Header.Get("Upgrade") != "" {
 		s.changes.Add(1)
@@ -123,11 +128,8 @@ func (s *site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := response.Text
-	if r.URL.Path == "/redfish/v1/" { // test servers share one UUID; this is how the releases derive it
-		body = `{"UUID": "` + uuid.NewSHA1(uuid.NameSpaceURL, []byte("kubevirt-redfish/"+s.kubeSystem)).String() + `"}`
-	}
-	if s.isReleased.Load() {
-		body = strings.NewReplacer(`"UID"`, `"A"`, `"Risks"`, `"B"`).Replace(body)
+	if name, ok := s.omitted.Load().(string); ok {
+		body = strings.ReplaceAll(body, `"`+name+`"`, `"Omitted"`)
 	}
 	w.WriteHeader(response.Status)
 	_, _ = io.WriteString(w, body)
@@ -135,7 +137,7 @@ func (s *site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // addresses says where the objects of a site and the user point.
 type addresses struct {
-	// installation is nil for a tenant, who sees neither that nor kube-system.
+	// installation is nil for a tenant, who cannot see it.
 	member, installation, flag *httptest.Server
 }
 
@@ -158,7 +160,7 @@ func (s *site) view(a addresses) (*v1alpha1.VirtualizedControlPlane, client.With
 	if a.installation != nil {
 		installation := fixture.NewInstallation("bmc", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.secure.Certificate().Raw}))
 		installation.Expose(a.installation.Listener.Addr().String())
-		installation.AddTo(builder).WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: s.kubeSystem}})
+		installation.AddTo(builder)
 	}
 	return o.Plane, builder.Build()
 }
@@ -184,36 +186,24 @@ func (s *site) run(t *testing.T, a addresses, line string) (output string, exitC
 	return out.String(), exitCode
 }
 
-const (
-	anotherVM = "another VM of that name"
-	noUID     = "does not give the VM's UID"
-)
+const anotherVM = "another VM of that name"
 
 func TestNoCommandChangesTheOriginalOfACopiedControlPlane(t *testing.T) {
 	original, copied := newSite(t), newSite(t)
 	there, here := original.secure, copied.secure
 	for name, c := range map[string]struct {
 		addresses
-		isReleased bool
-		want       string
+		want string
 	}{
-		"administrator":          {addresses{member: there, installation: here}, false, changeArrived},
-		"copied installation":    {addresses{member: there, installation: there}, false, anotherVM},
-		"tenant":                 {addresses{member: there}, false, anotherVM},
-		"tenant, corrected spec": {addresses{member: here}, false, changeArrived},
-		"wrong flag":             {addresses{member: here, installation: here, flag: there}, false, anotherVM},
-		"HTTP":                   {addresses{member: original.plain}, false, "does not use TLS"},
-		"HTTP, administrator":    {addresses{member: original.plain, installation: here}, false, changeArrived},
-		"HTTP in the flag":       {addresses{member: original.plain, flag: copied.plain}, false, changeArrived},
-
-		"released, administrator":       {addresses{member: there, installation: here}, true, changeArrived},
-		"released, copied installation": {addresses{member: there, installation: there}, true, noUID},
-		"released, wrong flag":          {addresses{member: here, installation: here, flag: there}, true, noUID},
-		"released, tenant":              {addresses{member: there}, true, noUID},
-		"released, tenant's flag":       {addresses{member: there, flag: here}, true, changeArrived},
+		"administrator":          {addresses{member: there, installation: here}, changeArrived},
+		"copied installation":    {addresses{member: there, installation: there}, anotherVM},
+		"tenant":                 {addresses{member: there}, anotherVM},
+		"tenant, corrected spec": {addresses{member: here}, changeArrived},
+		"wrong flag":             {addresses{member: here, installation: here, flag: there}, anotherVM},
+		"HTTP":                   {addresses{member: original.plain}, "does not use TLS"},
+		"HTTP, administrator":    {addresses{member: original.plain, installation: here}, changeArrived},
+		"HTTP in the flag":       {addresses{member: original.plain, flag: copied.plain}, changeArrived},
 	} {
-		original.isReleased.Store(c.isReleased)
-		copied.isReleased.Store(c.isReleased)
 		for command, uses := range changeThroughBMC {
 			for _, arguments := range uses {
 				t.Run(name+"/"+command+" "+arguments, func(t *testing.T) {
@@ -242,7 +232,4 @@ func TestNoCommandReportsOnTheOriginalOfACopiedControlPlane(t *testing.T) {
 	}
 	out, _ := copied.run(t, addresses{member: original.secure}, "ui vm/prod-0 --no-browser")
 	require.Contains(t, out, anotherVM)
-	original.isReleased.Store(true)
-	out, _ = copied.run(t, addresses{member: original.secure}, "preflight -f -")
-	require.Contains(t, out, noUID)
 }

@@ -21,7 +21,7 @@ func TestMaintenanceCommandsRejectBadInput(t *testing.T) {
 	for line, want := range map[string]string{
 		"abort hm/":                            `"hm/" must be NAME or hm/NAME`,
 		"release pod/a":                        `"pod/a" must be NAME or node/NAME`,
-		"restart vm/a":                         `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
+		"rolling-restart vm/a":                 `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status vm/a":                          `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status cp1/prod -n cp2":               `cp1/prod is not in the namespace cp2`,
 		"maintain a --on-failure retry":        `"retry" must be stop or skip`,

@@ -107,8 +107,6 @@ func TestWithoutKubernetesCommandsSayWhatIsMissing(t *testing.T) {
 	for _, line := range []string{"power on vm/node-1", "power on prod", "console vm/node-1"} {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitUsage), "--namespace is required")
 	}
-	s.isReleased.Store(true)
-	require.Contains(t, requireLine(t, f, "power off vm/node-0 -n cp1", cmdutil.ExitFailure), "too old to say what is at risk")
 	require.Zero(t, s.changes.Load())
 }
 

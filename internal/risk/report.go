@@ -8,9 +8,8 @@ import (
 
 // Report holds the properties of Oem.KubeVirt that a client reads before and after an action.
 type Report struct {
-	// Risks is nil only if the server does not assess risks.
-	Risks []Risk `json:",omitzero"`
-	// Activities is nil only if the server is of a release that has neither this nor NextBootDisk.
+	// The server publishes Risks and Activities even if they are empty. Clients change nothing if either is nil.
+	Risks      []Risk     `json:",omitzero"`
 	Activities []Activity `json:",omitzero"`
 	// NextFirmware is what an image must be bootable with. It is empty if that is unknown.
 	NextFirmware iso.Firmware `json:",omitempty"`

@@ -110,22 +110,6 @@ func New(id ID, message, resolution string) Risk {
 	return r
 }
 
-// SecondResetRefused returns the risk of a member that reset protection lets go down, but not together with another.
-func SecondResetRefused() Risk {
-	r := New(ResetRefused, "Reset protection would stop one member and refuse the others.",
-		"Set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn until they are running again.")
-	r.MinSystems = 2
-	return r
-}
-
-// ArmedInstaller returns [DataOverwritten] for a system whose next start is set to boot the device.
-func ArmedInstaller(device string) Risk {
-	r := New(DataOverwritten, "The next start is set to boot from "+device+", and an installer there may overwrite data on the disks.",
-		"To boot the disk, clear the boot override and eject any ISO.")
-	r.Actions = []Action{Start, Restart}
-	return r
-}
-
 // String returns the message and the resolution.
 func (r Risk) String() string {
 	if r.Resolution == "" {

@@ -146,7 +146,7 @@ const staysOffAfterReboot = one({}, (vm, spec) => {
   vm.spec.runStrategy = 'Manual';
   spec.domain.rebootPolicy = 'Terminate';
 });
-fleet.push(...staysOffAfterReboot('warned-command'), ...['warned-page', 'released'].flatMap(one({})));
+fleet.push(...staysOffAfterReboot('warned-command'), ...one({})('warned-page'));
 const server = await startServer({ fleet });
 
 /** @param {string} name */
@@ -228,17 +228,6 @@ describe('risks', { concurrency: 4 }, () => {
     await page.getByRole('checkbox', { name: 'Select cp1.warned-page-0' }).check();
     await confirm(page, 'Eject CD', 'Eject');
     await alert(page, /accepted.*cp1.warned-page-0: The image of HttpBootUri was ejected/).waitFor();
-  });
-
-  test('the page asks for consent if a replica of an earlier release names no risks', async (t) => {
-    const system = await read('released');
-    delete system.Oem.KubeVirt.Risks;
-    const prepare = (/** @type {import('playwright-core').Page} */ page) =>
-      page.route(`**${uri('released')}`, (route) => route.fulfill({ json: system }));
-    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.released-0/boot', prepare });
-    await page.getByLabel('ISO URL').fill('https://images.example.com/agent.iso');
-    await button(page, 'Boot from ISO').click();
-    await page.getByLabel('Go ahead anyway').and(page.locator(':invalid')).waitFor();
   });
 
   for (const [id, row] of rows) {

@@ -43,7 +43,7 @@ func (w Wait) Until(ctx context.Context, step func(context.Context) (done bool, 
 	var failure error
 	var deniedSince time.Time
 	for first := true; ; first = false {
-		if (!first || w.DelayFirst) && !sleep(ctx, w.Interval) {
+		if (!first || w.DelayFirst) && Sleep(ctx, w.Interval) != nil {
 			return stopped(ctx, failure)
 		}
 		done, err := step(ctx)
@@ -83,13 +83,13 @@ func (w Wait) Retry(ctx context.Context, request func(context.Context) error) er
 	return w.Until(ctx, func(ctx context.Context) (bool, error) { return true, request(ctx) })
 }
 
-// sleep returns false if ctx ends first.
-func sleep(ctx context.Context, duration time.Duration) bool {
+// Sleep returns the error of ctx if that ends first.
+func Sleep(ctx context.Context, duration time.Duration) error {
 	select {
 	case <-ctx.Done():
-		return false
+		return ctx.Err()
 	case <-time.After(duration):
-		return true
+		return nil
 	}
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 )
 
-// build identifies a program. An earlier release does not log its revision.
+// build identifies a program.
 type build struct{ version, revision string }
 
 // running is what is known of a pod's program. Its version is empty if nothing is.

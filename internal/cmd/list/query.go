@@ -96,11 +96,6 @@ func (r *reader) read(ctx context.Context, q *query) error {
 	if err := q.access.ReadSystem(ctx, r.client, &system); err != nil {
 		return err
 	}
-	var messages []string
-	for _, c := range system.Status.Conditions {
-		messages = append(messages, c.Message)
-	}
-	bmc.FillFromReleasedTexts(&system.Oem.KubeVirt.Report, messages)
 	q.PowerState = cmp.Or(system.PowerState, "Unknown")
 	q.BootPending = system.Oem.KubeVirt.Has(risk.BootPending)
 	q.Conditions = system.Status.Conditions

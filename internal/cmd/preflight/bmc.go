@@ -84,13 +84,12 @@ func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedCont
 func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address bmc.Address, login bmc.Login) preflight.Result {
 	c := bmc.NewClient(address.Service, login.Authorization(), p.BMC)
 	defer c.CloseIdleConnections()
-	err := bmcaccess.VerifyAddress(ctx, p.Client, t, address, c)
+	err := bmcaccess.VerifyAddress(ctx, t, address, c)
 	switch {
 	case err == nil:
 		return preflight.Result{Status: preflight.Passed}
-	case errors.Is(err, bmcaccess.ErrNoUID):
-		return preflight.Warning.Because("%s does not give the VM's UID, and may serve another cluster.", address.Service).
-			WithFix("check spec.bmc.url, and upgrade the server")
+	case errors.Is(err, bmcaccess.ErrReadOnly):
+		return preflight.NotChecked.Because("Member %s: %v.", t.VM.Name, err).WithFix("check spec.bmc.url, and upgrade the server")
 	default:
 		return preflight.Failed.Because("Member %s: %v.", t.VM.Name, err).WithFix("set spec.bmc.url to this cluster's BMC server")
 	}

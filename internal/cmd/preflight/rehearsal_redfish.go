@@ -49,16 +49,12 @@ type system struct {
 	}
 }
 
-func (s *system) messages() (list []string) {
-	for _, condition := range s.Status.Conditions {
-		list = append(list, condition.Message)
-	}
-	return list
-}
-
 // describe returns the messages of the system's conditions, which include those of an import.
 func (s *system) describe(otherwise string) string {
-	messages := s.messages()
+	var messages []string
+	for _, condition := range s.Status.Conditions {
+		messages = append(messages, condition.Message)
+	}
 	return cmp.Or(strings.Join(messages, " "), otherwise)
 }
 
@@ -109,7 +105,6 @@ func (r *rehearsal) awaitSystem(ctx context.Context, observe func(*system) (obst
 		if err := r.session.Get(ctx, r.address.Path(), &current); err != nil {
 			return "", err
 		}
-		bmc.FillFromReleasedTexts(&current.Oem.KubeVirt.Report, current.messages())
 		last = &current
 		return observe(last)
 	})

@@ -3,6 +3,9 @@ package preflight
 import (
 	"context"
 	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"testing"
 	"time"
 
@@ -10,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -129,4 +133,35 @@ func TestRehearsalCleansUpAfterALostResponse(t *testing.T) {
 	var planes v1alpha1.VirtualizedControlPlaneList
 	require.NoError(t, c.List(t.Context(), &planes))
 	require.Empty(t, planes.Items)
+}
+
+func TestRehearsalChangesNothingThroughAServerWithoutRisks(t *testing.T) {
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet {
+			t.Errorf("the server got %s %s", r.Method, r.URL)
+			w.WriteHeader(http.StatusForbidden)
+		}
+		_, _ = io.WriteString(w, `{"Oem": {"KubeVirt": {"UID": "member"}}}`)
+	}))
+	defer server.Close()
+	vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "member", UID: "member"}}
+	login := &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "bmc", Labels: map[string]string{markers.Credentials: "true"}},
+		Data:       map[string][]byte{"username": []byte("member"), "password": []byte("correct horse")},
+	}
+	c := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(vm, login).WithInterceptorFuncs(interceptor.Funcs{
+		Create: func(ctx context.Context, c client.WithWatch, o client.Object, _ ...client.CreateOption) error {
+			plane := o.(*v1alpha1.VirtualizedControlPlane)
+			plane.UID = "stored"
+			plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Provisioned, Status: metav1.ConditionTrue}}
+			plane.Status.Members = []v1alpha1.MemberStatus{{Name: vm.Name, BMCSecretName: login.Name, BMCAddress: server.URL + "/redfish/v1/Systems/cp1.member"}}
+			return c.Create(ctx, plane)
+		},
+	}).Build()
+	p := Prober{Client: c, Options: Options{Rehearsal: RehearsalOptions{Timeout: time.Minute, Progress: func(string) {}}}}
+	p.BMC.TLS = server.Client().Transport.(*http.Transport).TLSClientConfig
+	report := p.rehearse(t.Context(), &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1"}}, nil)
+	failures := report.With(preflight.Failed)
+	require.Len(t, failures, 1)
+	require.Contains(t, failures[0].Reason, "does not publish the risks of a change; upgrade it")
 }

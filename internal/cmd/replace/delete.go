@@ -30,8 +30,7 @@ func (r *replacement) awaitsOldVM(s *state, err error) bool {
 	return !hasNewVM && harvester.IsProtectedFor(err, r.Member)
 }
 
-// deleteNext deletes the VM once no volume is left that can be deleted before it, because the controller of an earlier
-// release recreates a missing VM at once.
+// deleteNext deletes the VM once no volume is left that can be deleted before it.
 func (r *replacement) deleteNext(ctx context.Context, s *state) error {
 	isDeletingDisks := false
 	for _, volume := range s.oldVolumes(r.record) {

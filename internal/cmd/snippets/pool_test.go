@@ -120,3 +120,8 @@ func TestWorkersAreOnAndCleanedAndUpgradeWithoutASpare(t *testing.T) {
 	out, _ := p.run(t, "capm3"+poolFlags)
 	require.Contains(t, out, "rollingUpdate: {maxSurge: 0, maxUnavailable: 1}")
 }
+
+func TestKindHostedTakesNoPullSecret(t *testing.T) {
+	_, _, err := newExamplePool(t).try(t, "hosted prod --pull-secret pull-secret.json")
+	require.ErrorContains(t, err, "apply only to abi")
+}

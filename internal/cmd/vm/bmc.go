@@ -30,19 +30,13 @@ type resource struct {
 	Oem        struct {
 		KubeVirt struct {
 			risk.Report
-			ControlPlane           string
-			InstanceUID            string
-			RebootRepeatsInstaller bool
-			LosesBootEntries       bool
-			Member                 struct {
-				Members     int
-				MayHoldData bool
-			}
+			ControlPlane string
+			InstanceUID  string
+			Member       struct{ Members int }
 			// UploadVolume is set on a task that waits for a file.
 			UploadVolume string
 		}
 	}
-	Actions struct{ Oem map[string]any }
 
 	Image    string
 	Inserted bool
@@ -73,13 +67,6 @@ func (m messages) appendTo(text string) string {
 	return text
 }
 
-func (m messages) texts() (list []string) {
-	for _, entry := range m {
-		list = append(list, entry.Message)
-	}
-	return list
-}
-
 // since returns those that are not among the earlier ones.
 func (m messages) since(earlier messages) messages {
 	return slices.DeleteFunc(slices.Clone(m), func(entry message) bool { return slices.Contains(earlier, entry) })
@@ -91,20 +78,29 @@ type object map[string]any
 func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
 	if path == b.systemPath() {
 		err = b.access.ReadSystem(ctx, b.client, &res)
-		bmc.FillFromReleasedTexts(&res.Oem.KubeVirt.Report, res.Status.Conditions.texts())
 		return res, err
 	}
 	err = b.client.Get(ctx, path, &res)
 	return res, withFlags(err)
 }
 
-// readSystem names the flags that can fix a failure to connect.
 func (b targetBMC) readSystem(ctx context.Context) (resource, error) {
 	system, err := b.get(ctx, b.systemPath())
+	return system, explainConnection(err)
+}
+
+// readForChange returns a system with its risks, or fails.
+func (b targetBMC) readForChange(ctx context.Context) (system resource, err error) {
+	err = b.access.ReadForChange(ctx, b.client, &system)
+	return system, explainConnection(err)
+}
+
+// explainConnection names the flags that can fix a failure to connect.
+func explainConnection(err error) error {
 	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
-		return system, fmt.Errorf("%w (see --bmc-url)", err)
+		return fmt.Errorf("%w (see --bmc-url)", err)
 	}
-	return system, cmdutil.ExplainTLSError(err)
+	return cmdutil.ExplainTLSError(err)
 }
 
 func (b targetBMC) systemPath() string { return b.access.Address.Path() }

@@ -60,15 +60,13 @@ type bootOperation struct {
 
 // check judges the image before the consent, so that nobody adds a flag only to learn that the image cannot boot.
 func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.Risk, err error) {
-	if b.request, err = newBootRequest(b.before, b.image, b.mayOverwrite()); err != nil {
+	if b.request, err = newBootRequest(b.before, b.image, b.accepted.covers(risk.DataOverwritten)); err != nil {
 		return nil, err
 	}
 	preview := b.request
 	preview.OverwriteData = preview.OverwriteData || b.before.needsConsent(risk.DataOverwritten)
 	unchecked, err := b.dryRunBoot(ctx, preview)
-	if errors.Is(err, errServerCannotSay) {
-		unchecked = "The server is too old to say whether it could check the ISO."
-	} else if err != nil {
+	if err != nil {
 		return nil, err
 	}
 	b.isUnchecked = unchecked != ""
@@ -107,11 +105,6 @@ func (b *bootOperation) describeReboot() string {
 
 func (b *bootOperation) repeatsInstaller() bool {
 	return b.before.hasRisk(risk.InstallerRepeats) && !b.diskFirst
-}
-
-// mayOverwrite overrules a server of an earlier release, which knows of blank disks only while the controller runs.
-func (b *bootOperation) mayOverwrite() bool {
-	return b.accepted.covers(risk.DataOverwritten) || b.hasReleasedServer
 }
 
 func (b *bootOperation) run(ctx context.Context) error {

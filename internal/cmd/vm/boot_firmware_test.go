@@ -48,6 +48,4 @@ func TestBootClaimsNothingThatTheLogHasNotShown(t *testing.T) {
 
 	s := newTestEnvOn(t, "", passThrough)
 	require.Contains(t, s.boot(t, "vm/prod-0 --disk-first"), "started with the image")
-	s.isReleased.Store(true)
-	require.Contains(t, s.boot(t, "vm/prod-1"), unconfirmed)
 }

@@ -148,11 +148,14 @@ func TestBootSaysThatTheImageWasNotChecked(t *testing.T) {
 	out := s.run(t, "boot vm/prod-0 --dry-run --iso "+unreachableImage)
 	require.Regexp(t, "prod-0: warning: The image could not be checked: .*refused", out)
 	require.NotRegexp(t, "no check has failed|error", out)
+}
 
-	s.isReleased.Store(true)
-	out = s.boot(t, "vm/prod-0 --dry-run")
-	require.Contains(t, out, "too old to say")
+func TestAResponseWithoutTheHeaderProvesNoCheck(t *testing.T) {
+	s := newTestEnv(t, respondIf(http.StatusNoContent, func(r *http.Request) bool { return r.Method == http.MethodPost }))
+	out := s.boot(t, "vm/prod-0 --dry-run")
+	require.Contains(t, out, "could not be checked: the server's response lacks the header")
 	require.NotRegexp(t, "no check has failed|error", out)
+	require.Regexp(t, "^error: .*--accept-risk ImageUnchecked", s.run(t, "check --iso "+s.iso))
 }
 
 func TestReplaceNeedsACheckedImageOrConsent(t *testing.T) {
@@ -160,13 +163,11 @@ func TestReplaceNeedsACheckedImageOrConsent(t *testing.T) {
 	s := newTestEnv(t, respondIf(http.StatusConflict, func(r *http.Request) bool { return r.Method == http.MethodPost && conflicts.Load() }))
 	expired := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
 	defer expired.Close()
-	for name, tc := range map[string]struct{ isReleased, conflicts bool }{
+	for name, tc := range map[string]struct{ conflicts bool }{
 		"the server checks":        {},
-		"the server cannot say":    {isReleased: true},
 		"the old VM is in the way": {conflicts: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s.isReleased.Store(tc.isReleased)
 			conflicts.Store(tc.conflicts)
 			const accept = " --accept-risk ImageUnchecked"
 			require.Empty(t, s.run(t, "check --iso "+s.iso))

@@ -26,9 +26,6 @@ type bootRequest struct {
 // newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
 // since.
 func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, error) {
-	if _, offered := system.Actions.Oem["#"+bootimage.Action]; !offered {
-		return bootRequest{}, errors.New("the server lacks the action " + bootimage.Action + "; upgrade it to the version of this command")
-	}
 	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart, OverwriteData: overwrite}
 	if system.PowerState == redfish.PowerOff {
 		r.ResetType = redfish.ResetOn
@@ -49,10 +46,7 @@ func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, 
 	return task, withFlags(err)
 }
 
-// errServerCannotSay means that the server accepts an image in the same way whether or not it has read it.
-var errServerCannotSay = errors.New("the server does not say whether it has checked the image")
-
-// dryRunBoot returns the server's warning, or errServerCannotSay, unless the image is known to have been checked.
+// dryRunBoot returns a warning unless the image is known to have been checked.
 func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked string, err error) {
 	r.DryRun = true
 	var response resource
@@ -67,7 +61,7 @@ func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked str
 	if warnings := response.Error.Messages; checked == "false" && len(warnings) > 0 {
 		return warnings[len(warnings)-1].Message, nil // one about quorum may come before it
 	}
-	return "", errServerCannotSay
+	return bootimage.Unchecked(errors.New("the server's response lacks the header " + bootimage.CheckedHeader)), nil
 }
 
 // startTask returns the path of the task's monitor.

@@ -61,14 +61,7 @@ func (t *tracker) tryBriefly(ctx context.Context, check func(context.Context) er
 }
 
 func (t *tracker) readBefore(ctx context.Context) (err error) {
-	if t.before, err = t.readSystem(ctx); err != nil || t.before.Oem.KubeVirt.Risks != nil {
-		return err
-	}
-	t.hasReleasedServer = true
-	if err := t.access.Verify(ctx, t.client); err != nil { // a refusal must come before any other VM is changed
-		return err
-	}
-	t.before.Oem.KubeVirt.Risks, err = t.assessRisks(ctx, t.before)
+	t.before, err = t.readForChange(ctx)
 	return err
 }
 

@@ -61,7 +61,7 @@ func (e *ejectOperation) run(ctx context.Context) error {
 // cancellationTimeout is far longer than another replica needs to see a change. Tests lower it.
 var cancellationTimeout = 30 * time.Second
 
-// confirmCancellation fails if the boot goes on, as it does on the server of an earlier release, or if the eject came too late.
+// confirmCancellation fails if the boot goes on, or if the eject came too late.
 func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, cancellationTimeout)
 	defer cancel()
@@ -71,7 +71,7 @@ func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 		return !system.Oem.KubeVirt.Has(risk.BootPending), nil
 	})
 	if err != nil {
-		return fmt.Errorf("the boot from an ISO is still pending, as with a server that is older than this command; cancel it in the web UI or with `power off`: %w", err)
+		return fmt.Errorf("the boot from an ISO is still pending; cancel it in the web UI or with `power off`: %w", err)
 	}
 	hasNewGuest := after.Oem.KubeVirt.InstanceUID != "" && after.Oem.KubeVirt.InstanceUID != e.before.Oem.KubeVirt.InstanceUID
 	if hasNewGuest || after.Boot.isArmed() && after.Boot.targetsCD() {

@@ -60,8 +60,6 @@ func init() {
 	pollInterval = 10 * time.Millisecond
 }
 
-const clusterUID = "cluster"
-
 var loopbackMedia = kubevirt.MediaOptions{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}
 
 // testEnv is a simulated control plane behind a real service. Commands see the fixture's view of the members, and the
@@ -80,7 +78,6 @@ type testEnv struct {
 	// slow is closed to let imports of /slow.iso proceed.
 	slow        chan struct{}
 	planeDenied bool
-	isReleased  atomic.Bool
 	// environment holds the commands' variables.
 	environment map[string]string
 	// stderr is that of the last command.
@@ -120,10 +117,6 @@ func newTestEnvOn(t *testing.T, release string, intercept func(*http.Request) in
 		}
 		if status := intercept(r); status != 0 {
 			w.WriteHeader(status)
-			return
-		}
-		if s.isReleased.Load() {
-			s.serveAsReleased(w, r)
 			return
 		}
 		s.service.ServeHTTP(w, r)
@@ -236,16 +229,6 @@ func (s *testEnv) markUsed(t *testing.T, index int) {
 	s.awaitSystem(t, s.VMs[index].Name, func(r resource) bool { return r.hasRisk(risk.DataOverwritten) })
 }
 
-// serveAsReleased leaves out what the service has learned since the last release.
-func (s *testEnv) serveAsReleased(w http.ResponseWriter, r *http.Request) {
-	response := httptest.NewRecorder()
-	s.service.ServeHTTP(response, r)
-	w.WriteHeader(response.Code)
-	_, _ = strings.NewReplacer(`"Risks"`, `"A"`, `"ImageBoot"`, `"B"`, `"BootsAfterImage"`, `"C"`, `"NextFirmware"`, `"D"`, `"Detail"`, `"E"`, `"UID"`, `"F"`,
-		`"Activities"`, `"G"`).
-		WriteString(w, response.Body.String())
-}
-
 func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.Backend) {
 	t.Helper()
 	logger, metrics, ready, sessions := slog.New(slog.DiscardHandler), prometheus.NewRegistry(), make(chan struct{}), auth.NewSessions(auth.SessionOptions{Store: &auth.MemorySessions{}})
@@ -269,12 +252,11 @@ func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.
 	running.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(running.Wait)
 	<-ready
-	return redfish.New(redfish.Options{UUID: bmc.ServiceUUID(clusterUID), Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics}), backend
+	return redfish.New(redfish.Options{Backend: backend, Authenticator: authenticator, Sessions: sessions, Logger: logger, Metrics: metrics}), backend
 }
 
 func (s *testEnv) connect(context.Context, kubeconfig.Flags) (*cmdutil.Connection, error) {
-	kubeSystem := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceSystem, UID: clusterUID}}
-	c := s.installation.AddTo(s.Builder()).WithObjects(kubeSystem).WithInterceptorFuncs(interceptor.Funcs{
+	c := s.installation.AddTo(s.Builder()).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 			switch {
 			case strings.HasPrefix(key.Name, "plain") && !isPlane(o):

@@ -73,7 +73,7 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string, err error) {
 	b := t.connect()
 	defer b.client.CloseIdleConnections()
-	system, err := b.readSystem(ctx)
+	system, err := b.readForChange(ctx)
 	if err != nil {
 		return "", fmt.Errorf("member %s: %w", t.Name, err)
 	}
@@ -83,7 +83,7 @@ func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string
 	}
 	unchecked, err = b.dryRunBoot(ctx, request)
 	// A conflict is about the state of the old VM, which may well be broken. The server has then not looked at the image.
-	if bmc.HasStatus(err, http.StatusConflict) || errors.Is(err, errServerCannotSay) {
+	if bmc.HasStatus(err, http.StatusConflict) {
 		unchecked, err = checkURL(ctx, i, system.Oem.KubeVirt.NextFirmware)
 	}
 	if err != nil {

@@ -118,8 +118,6 @@ type tracker struct {
 	unaccepted       []risk.Risk
 	// before is the system as the checks have seen it, with its risks.
 	before resource
-	// hasReleasedServer is true if the risks are the command's own.
-	hasReleasedServer bool
 	// isUnchecked is true if a check could not be made.
 	isUnchecked bool
 	// outlook says what the VM will do after the change, or is "".

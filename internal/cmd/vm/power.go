@@ -44,7 +44,7 @@ func (r *resetOperation) check(_ context.Context, risks []risk.Risk) ([]risk.Ris
 	for i := range risks {
 		if risks[i].ID == risk.DataOverwritten {
 			risks[i].Resolution = fmt.Sprintf("To boot the disk, first run `%s eject vm/%s -n %s --clear-override`.",
-				cmdutil.Program, r.Name, r.selected.VM.Namespace)
+				cmdutil.Program, r.Name, r.VM.Namespace)
 		}
 	}
 	return risks, nil
@@ -98,7 +98,7 @@ type MemberPower struct {
 	// Image is the inserted ISO.
 	Image      string `json:"image,omitempty"`
 	BMCAddress string `json:"bmcAddress"`
-	// NextBoot names the devices that the next start can boot, in order. Earlier servers do not say.
+	// NextBoot names the devices that the next start can boot, in order.
 	NextBoot []string `json:"nextBoot,omitempty"`
 }
 

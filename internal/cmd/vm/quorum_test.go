@@ -84,13 +84,6 @@ func TestNothingIsSentIfResetProtectionWouldRefuseAPart(t *testing.T) {
 	const refusal = "(?s)Reset protection.*nothing was changed"
 	require.Regexp(t, refusal, s.boot(t, "prod --accept-risk DataOverwritten,GuestRunning,QuorumLoss"))
 	require.Regexp(t, refusal, s.run(t, "power off prod --all --accept-risk ResetRefused"))
-	for _, vm := range s.VMs { // as the command sees them
-		vm.Annotations[markers.ResetProtection] = "Refuse"
-		vm.Status.Ready = true
-	}
-	s.isReleased.Store(true)
-	require.Regexp(t, refusal, s.run(t, "power off prod --all"))
-	s.isReleased.Store(false)
 	require.Zero(t, s.writes.Load())
 	require.Contains(t, s.run(t, "power off vm/prod-0 --force"), "prod-0: Off\n")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
@@ -14,11 +15,9 @@ import (
 
 // target is a VM that a command works on through its BMC. It need not be a member.
 type target struct {
-	*members.Member
+	Name   string
+	VM     *kubevirtv1.VirtualMachine
 	access *bmcaccess.Access
-	// selected and cluster are for a server that publishes no risks.
-	selected bmcaccess.Target
-	cluster  client.Reader
 	// byPlane is true if it was selected through its control plane, so that --member applies.
 	byPlane bool
 }
@@ -85,9 +84,9 @@ func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s member
 }
 
 // readTargets treats a member the same however it was selected.
-func readTargets(ctx context.Context, c client.Reader, finder *bmcaccess.Finder, selected []bmcaccess.Target) (all targets, err error) {
+func readTargets(ctx context.Context, finder *bmcaccess.Finder, selected []bmcaccess.Target) (all targets, err error) {
 	for _, s := range selected {
-		t := &target{Member: &members.Member{MemberStatus: s.Status(), VM: s.VM}, selected: s, cluster: c}
+		t := &target{Name: s.VM.Name, VM: s.VM}
 		if t.access, err = finder.Find(ctx, s); err != nil {
 			return nil, fmt.Errorf("VM %s: %w", t.Name, cmdutil.ExplainTLSError(err))
 		}

@@ -121,7 +121,7 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	if err != nil {
 		return nil, err
 	}
-	vms, err := readTargets(ctx, c.Client, finder, selected)
+	vms, err := readTargets(ctx, finder, selected)
 	for _, t := range vms {
 		t.byPlane = f.plane != ""
 	}

@@ -135,13 +135,11 @@ func TestACommandFailsIfItsVMIsRecreated(t *testing.T) {
 	for name, c := range map[string]struct {
 		line string
 		// status answers the first change, during which the VM is recreated.
-		status     int
-		isReleased bool
+		status int
 	}{
-		"repeated reset":  {"power on vm/plain", http.StatusServiceUnavailable, false},
-		"repeated eject":  {"eject vm/plain", http.StatusServiceUnavailable, false},
-		"wait":            {"power off vm/plain --all", http.StatusNoContent, false},
-		"released server": {"eject vm/plain", http.StatusServiceUnavailable, true},
+		"repeated reset": {"power on vm/plain", http.StatusServiceUnavailable},
+		"repeated eject": {"eject vm/plain", http.StatusServiceUnavailable},
+		"wait":           {"power off vm/plain --all", http.StatusNoContent},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var s *testEnv
@@ -153,7 +151,6 @@ func TestACommandFailsIfItsVMIsRecreated(t *testing.T) {
 				s.recreate(t, "second")
 				return c.status
 			})
-			s.isReleased.Store(c.isReleased)
 			s.recreate(t, "first")
 			require.Regexp(t, "plain: failed: .*another VM of that name", s.run(t, c.line))
 			require.EqualValues(t, 1, s.writes.Load())

@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 )
 
@@ -29,37 +28,23 @@ func (s *testEnv) rewriteResponses(pairs ...string) {
 	})
 }
 
-// otherServers holds the arguments of rewriteResponses that imitate another version of the server.
-var otherServers = map[string][]string{
-	"reworded": {bmc.BootPendingMessage, "It will boot.", bmc.ShuttingDownMessage, "It stops."},
-	"released": {`"Activities"`, `"A"`},
+func TestPendingBootIsRecognizedWithoutItsCondition(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.rewriteResponses(`"Conditions"`, `"Hidden"`)
+	s.beginSlowBoot(t)
+	require.Contains(t, s.run(t, "list -n default"), "BootPending")
+	require.Contains(t, s.run(t, "eject vm/prod-0"), "prod-0: cancelled the pending boot\n")
 }
 
-func TestPendingBootIsRecognizedOnOtherServers(t *testing.T) {
-	for name, pairs := range otherServers {
-		t.Run(name, func(t *testing.T) {
-			s := newTestEnv(t, passThrough)
-			s.rewriteResponses(pairs...)
-			s.beginSlowBoot(t)
-			require.Contains(t, s.run(t, "list -n default"), "BootPending")
-			require.Contains(t, s.run(t, "eject vm/prod-0"), "prod-0: cancelled the pending boot\n")
-		})
-	}
-}
-
-func TestPowerOnWaitsForAShutdownOnOtherServers(t *testing.T) {
-	for name, pairs := range otherServers {
-		t.Run(name, func(t *testing.T) {
-			s := newTestEnv(t, passThrough)
-			s.rewriteResponses(pairs...)
-			patch := fmt.Appendf(nil, `{"spec":{"template":{"metadata":{"annotations":{%q:"true"}}}}}`, guest.KeyIgnoreACPI)
-			require.NoError(t, s.cluster.Patch(t.Context(), s.VMs[0].DeepCopy(), client.RawPatch(types.MergePatchType, patch)))
-			require.Contains(t, s.run(t, "power on vm/prod-0"), "prod-0: On\n")
-			s.sendAsScript(t, http.MethodPost, "/Actions/ComputerSystem.Reset", `{"ResetType":"GracefulShutdown"}`)
-			const waiting = "waiting; the power state is On"
-			require.Contains(t, s.runUntil(t.Context(), t, "power on vm/prod-0", waiting), waiting)
-		})
-	}
+func TestPowerOnWaitsForAShutdownWithoutItsCondition(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	s.rewriteResponses(`"Conditions"`, `"Hidden"`)
+	patch := fmt.Appendf(nil, `{"spec":{"template":{"metadata":{"annotations":{%q:"true"}}}}}`, guest.KeyIgnoreACPI)
+	require.NoError(t, s.cluster.Patch(t.Context(), s.VMs[0].DeepCopy(), client.RawPatch(types.MergePatchType, patch)))
+	require.Contains(t, s.run(t, "power on vm/prod-0"), "prod-0: On\n")
+	s.sendAsScript(t, http.MethodPost, "/Actions/ComputerSystem.Reset", `{"ResetType":"GracefulShutdown"}`)
+	const waiting = "waiting; the power state is On"
+	require.Contains(t, s.runUntil(t.Context(), t, "power on vm/prod-0", waiting), waiting)
 }
 
 func TestUncheckedImageIsRecognizedInOtherWords(t *testing.T) {

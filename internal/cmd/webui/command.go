@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -83,56 +84,82 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
 		defer stop()
 	}
-	client, page, err := f.connect(ctx, cmd, c)
+	d, err := f.connect(ctx, cmd, c)
 	if err != nil {
 		return err
 	}
-	defer client.CloseIdleConnections()
-	session, err := client.OpenSession(ctx)
+	defer d.client.CloseIdleConnections()
+	session, err := d.client.OpenSession(ctx)
 	if errors.Is(err, bmc.ErrNoPassword) {
 		return errors.New("the web UI takes no Kubernetes token; use --username")
 	} else if err != nil {
 		return err
 	}
-	defer logOut(ctx, cmd, client, session)
-	return f.serve(ctx, cmd, client, newLogin(session, page))
+	defer logOut(ctx, cmd, d.client, session)
+	if !f.vms.IsSet() {
+		// A user who must change the password can read nothing yet, and the page asks for a new one.
+		if err := d.tolerateReadOnly(bmcaccess.VerifyServer(ctx, d.client)); err != nil && !bmc.HasStatus(err, http.StatusForbidden) {
+			return err
+		}
+	}
+	if d.refusal != nil {
+		cmdutil.Warn(cmd, d.refusal.Error())
+	}
+	return f.serve(ctx, cmd, d, newLogin(session, d.page))
 }
 
-// connect also returns the page to open.
-func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (client *bmc.Client, page string, err error) {
+// destination is the server to which the command leads the browser.
+type destination struct {
+	client *bmc.Client
+	// page is the one to open.
+	page string
+	// refusal, if set, answers every change. The page comes from the server, so it may not refuse by itself.
+	refusal error
+}
+
+// tolerateReadOnly takes the result of a verification, and returns it unless the server can still be viewed.
+func (d *destination) tolerateReadOnly(err error) error {
+	if !errors.Is(err, bmcaccess.ErrReadOnly) {
+		return err
+	}
+	d.refusal = err
+	return nil
+}
+
+func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (*destination, error) {
 	finder, err := f.bmc.NewFinder(ctx, cmd, c)
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	if !f.vms.IsSet() {
 		client, err := finder.Connect(ctx)
-		return client, ui.Path, err
+		return &destination{client: client, page: ui.Path}, err
 	}
 	targets, err := f.vms.Select(ctx, cmd, c, finder)
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
 	access, err := finder.Find(ctx, targets[0])
 	if err != nil {
-		return nil, "", err
+		return nil, err
 	}
-	client = access.NewClient()
-	client.BeforeChange = nil // logging out must work after the VM is gone
-	if err := access.Verify(ctx, client); err != nil {
-		client.CloseIdleConnections()
-		return nil, "", fmt.Errorf("VM %s: %w", targets[0].VM.Name, err)
+	d := &destination{client: access.NewClient(), page: ui.Path + "#/systems/" + url.PathEscape(access.Address.SystemID)}
+	d.client.BeforeChange = nil // logging out must work after the VM is gone
+	if err := d.tolerateReadOnly(access.Verify(ctx, d.client)); err != nil {
+		d.client.CloseIdleConnections()
+		return nil, fmt.Errorf("VM %s: %w", targets[0].VM.Name, err)
 	}
-	return client, ui.Path + "#/systems/" + url.PathEscape(access.Address.SystemID), nil
+	return d, nil
 }
 
 // serve returns when ctx is done.
-func (f *uiFlags) serve(ctx context.Context, cmd *cobra.Command, client *bmc.Client, login *login) error {
+func (f *uiFlags) serve(ctx context.Context, cmd *cobra.Command, d *destination, login *login) error {
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", fmt.Sprint("127.0.0.1:", f.port))
 	if err != nil {
 		return fmt.Errorf("%w (see --port)", err)
 	}
 	server := &http.Server{
-		Handler: newHandler(client, login), ReadHeaderTimeout: headerTimeout,
+		Handler: newHandler(d, login), ReadHeaderTimeout: headerTimeout,
 		BaseContext: func(net.Listener) context.Context { return ctx },
 	}
 	defer context.AfterFunc(ctx, func() { _ = server.Close() })()

@@ -7,24 +7,36 @@ import (
 	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"path"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
-func newHandler(client *bmc.Client, login *login) http.Handler {
+func newHandler(d *destination, login *login) http.Handler {
 	mux := http.NewServeMux()
 	login.addTo(mux)
-	mux.Handle("/", newProxy(client))
+	mux.Handle("/", newProxy(d.client))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// Another site can make its own name resolve to 127.0.0.1.
 		if host := (&url.URL{Host: r.Host}).Hostname(); host != "127.0.0.1" && host != "localhost" {
 			http.Error(w, "use 127.0.0.1 or localhost", http.StatusMisdirectedRequest)
 			return
 		}
+		if d.refusal != nil && isChange(r) {
+			writeError(w, http.StatusForbidden, d.refusal.Error())
+			return
+		}
 		mux.ServeHTTP(w, r)
 	})
+}
+
+// isChange is true for a console too, as it is for [bmc.Client], but not for logging in or out.
+func isChange(r *http.Request) bool {
+	isLogin := r.URL.Path == "/login/" || strings.HasPrefix(path.Clean(r.URL.Path), bmc.ServiceRoot+"SessionService/Sessions")
+	isRead := r.Method == http.MethodGet && r.Header.Get("Upgrade") == ""
+	return !isLogin && !isRead
 }
 
 func newProxy(client *bmc.Client) http.Handler {
@@ -53,7 +65,11 @@ func explainFailure(w http.ResponseWriter, r *http.Request, err error) {
 		http.Error(w, message, http.StatusBadGateway)
 		return
 	}
+	writeError(w, http.StatusBadGateway, message)
+}
+
+func writeError(w http.ResponseWriter, status int, message string) {
 	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(http.StatusBadGateway)
+	w.WriteHeader(status)
 	_ = json.NewEncoder(w).Encode(map[string]any{"error": map[string]string{"message": message}})
 }

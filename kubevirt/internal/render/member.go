@@ -96,7 +96,7 @@ func protectionRisks(m *model.Machine, q model.Quorum) []risk.Risk {
 		return []risk.Risk{risk.New(risk.ResetRefused, "Reset protection refuses this while another member is down.",
 			"Wait until the other members are healthy, or set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn.")}
 	default:
-		return []risk.Risk{risk.SecondResetRefused()}
+		return []risk.Risk{secondResetRefused()}
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -103,7 +102,7 @@ func pendingStartStatus(m *model.Machine, now time.Time) redfish.Status {
 }
 
 func shutdownStatus(state redfish.State) redfish.Status {
-	shutdown := newCondition(redfish.HealthOK, bmc.ShuttingDownMessage, time.Time{})
+	shutdown := newCondition(redfish.HealthOK, "The guest is shutting down.", time.Time{})
 	return redfish.Status{State: state, Health: redfish.HealthOK, Conditions: []redfish.Condition{shutdown}}
 }
 

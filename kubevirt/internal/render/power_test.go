@@ -175,7 +175,7 @@ func TestPowerStateAndHealth(t *testing.T) {
 			require.Equal(t, tc.power, power)
 			require.Equal(t, tc.state, status.State)
 			require.Equal(t, tc.health, status.Health)
-			requireTextsAgreeWithReport(t, renderSystem(tc.m, nil))
+			requireCompleteReport(t, renderSystem(tc.m, nil))
 			if tc.message == "" {
 				require.Empty(t, status.Conditions)
 				return

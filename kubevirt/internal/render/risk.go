@@ -25,7 +25,6 @@ func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Repor
 	}
 }
 
-// activities never returns nil, by which clients recognize an earlier release.
 func activities(m *model.Machine, power redfish.PowerState, now time.Time) []risk.Activity {
 	list := []risk.Activity{}
 	if isShuttingDown(m, power, now) {
@@ -84,8 +83,10 @@ func overwrittenAtStart(m *model.Machine, reason record.DataReason) []risk.Risk 
 	if armed == nil {
 		return nil
 	}
-	r := risk.ArmedInstaller(describeDevice(armed))
-	r.Message += " They are not known to be blank: " + reason.String() + "."
+	message := "The next start is set to boot from " + describeDevice(armed) + ", and an installer there may overwrite data on the disks." +
+		" They are not known to be blank: " + reason.String() + "."
+	r := risk.New(risk.DataOverwritten, message, "To boot the disk, clear the boot override and eject any ISO.")
+	r.Actions = []risk.Action{risk.Start, risk.Restart}
 	if m.HasRunningGuest() {
 		r.Actions = []risk.Action{risk.Restart} // a power-on changes nothing
 	}
@@ -126,6 +127,14 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 		return []risk.Risk{quorumLoss(unknownQuorumWarning)}
 	}
 	return append(quorumRisks(m, m.Quorum), protectionRisks(m, m.Quorum)...)
+}
+
+// secondResetRefused is the risk of a member that reset protection lets go down, but not together with another.
+func secondResetRefused() risk.Risk {
+	r := risk.New(risk.ResetRefused, "Reset protection would stop one member and refuse the others.",
+		"Set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn until they are running again.")
+	r.MinSystems = 2
+	return r
 }
 
 // guestRisks are about what runs now.

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -28,19 +27,20 @@ func riskOf(s *redfish.System, id risk.ID) risk.Risk {
 	return risk.Risk{}
 }
 
-// requireTextsAgreeWithReport checks that a released command, which reads texts, concludes the same as a current one.
-func requireTextsAgreeWithReport(t *testing.T, s *redfish.System) {
+// requireCompleteReport checks that the system has the lists without which clients refuse every change, and that its
+// typed values agree with its texts.
+func requireCompleteReport(t *testing.T, s *redfish.System) {
 	t.Helper()
-	var conditions []string
-	for _, c := range s.Status.Conditions {
-		conditions = append(conditions, c.Message)
-	}
 	report := s.KubeVirt.Report
-	fromTexts := risk.Report{NextBoot: report.NextBoot}
-	bmc.FillFromReleasedTexts(&fromTexts, conditions)
+	require.NotNil(t, report.Risks)
 	require.NotNil(t, report.Activities)
-	require.ElementsMatch(t, fromTexts.Activities, report.Activities)
-	require.Equal(t, fromTexts.NextBootDisk, report.NextBootDisk)
+	saysShuttingDown := slices.ContainsFunc(s.Status.Conditions, func(c redfish.Condition) bool { return c.Message == "The guest is shutting down." })
+	require.Equal(t, saysShuttingDown, report.Has(risk.ShuttingDown))
+	startsWithDisk := len(report.NextBoot) > 0 && strings.HasPrefix(report.NextBoot[0], "disk ")
+	require.Equal(t, startsWithDisk, report.NextBootDisk != "")
+	if startsWithDisk {
+		require.Equal(t, report.NextBoot[0], "disk "+report.NextBootDisk)
+	}
 }
 
 // The tests of the web UI take their lists from the schema.
@@ -101,7 +101,7 @@ func TestEveryBootOrderSaysWhatFollowsTheImage(t *testing.T) {
 				}
 			}
 			s := renderSystem(m, nil)
-			requireTextsAgreeWithReport(t, s)
+			requireCompleteReport(t, s)
 			require.Equal(t, want.boots, s.KubeVirt.Report.BootsAfterImage)
 			warning := riskOf(s, risk.BootsOtherDevice).String()
 			require.Contains(t, warning, want.warning)

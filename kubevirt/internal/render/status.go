@@ -3,7 +3,6 @@ package render
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -53,7 +52,8 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
 	}
 	if action := m.BootAction(); action.Is(model.ActionImporting) {
-		add(newCondition(redfish.HealthOK, bmc.BootPendingMessage, action.Since))
+		const pending = "An image is being imported, and the VM will then boot from it. To prevent that, cancel the task or power the VM off."
+		add(newCondition(redfish.HealthOK, pending, action.Since))
 	}
 	add(powerCutConditions(m, in.Now)...)
 	add(bootConditions(m, in.Capabilities, in.Now)...)

@@ -95,7 +95,7 @@ function overrideForm(machine, signal) {
     const { BootSourceOverrideTarget: target, BootSourceOverrideEnabled: enabled } = selects;
     const saved = edits;
     const Boot = { BootSourceOverrideTarget: target.value, BootSourceOverrideEnabled: enabled.value };
-    if (!(await confirmOverride(Boot, machine, signal))) return;
+    if (!machine.checkChange('Boot override') || !(await confirmOverride(Boot, machine, signal))) return;
     const accepted = await machine.perform('Boot override', 'PATCH', machine.uri, { Boot });
     if (accepted && edits === saved) edits = {};
   }

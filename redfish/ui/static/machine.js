@@ -15,6 +15,7 @@ import {
   taskName,
   warningsOf,
 } from './redfish.js';
+import { requireRisks } from './risk.js';
 import { errorText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Task} Task */
@@ -135,9 +136,25 @@ export class Machine {
       const [post] = await confirmAction(action, [this.#id], signal);
       if (post) await this.perform(action.name, 'POST', post.uri, post.body);
     } catch (error) {
-      this.reports = [{ severity: 'Critical', text: `${action.name} was not sent. ${errorText(error)}` }];
-      this.#onUpdate();
+      this.#reportNotSent(action.name, error);
     }
+  }
+
+  /** Returns whether the system may be changed, and otherwise tells the user why not. @param {string} name */
+  checkChange(name) {
+    try {
+      requireRisks(this.snapshot?.system);
+      return true;
+    } catch (error) {
+      this.#reportNotSent(name, error);
+      return false;
+    }
+  }
+
+  /** @param {string} name @param {unknown} error */
+  #reportNotSent(name, error) {
+    this.reports = [{ severity: 'Critical', text: `${name} was not sent. ${errorText(error)}` }];
+    this.#onUpdate();
   }
 
   /**
@@ -145,6 +162,7 @@ export class Machine {
    * @param {string} name @param {string} method @param {string} uri @param {object} [body]
    */
   async perform(name, method, uri, body) {
+    if (!this.checkChange(name)) return false;
     /** @type {Report} */
     const report = { severity: 'OK', text: `${name}: sending…` };
     this.reports = [report];

@@ -35,7 +35,7 @@ export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, sign
 /** @param {string} device @param {Machine} machine @param {AbortSignal} signal */
 async function insert(device, machine, signal) {
   const medium = machine.snapshot?.media.find(({ Id }) => Id === device);
-  if (!machine.snapshot || !medium) return;
+  if (!machine.snapshot || !medium || !machine.checkChange('Insert')) return;
   const risks = device === 'Cd' ? risksOf('Insert', [machine.snapshot.system]) : [];
   const image = imageFields({ autofocus: true, label: device === 'Cd' ? 'ISO URL' : 'Disk image URL' });
   image.setDevice(medium);

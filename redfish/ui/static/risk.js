@@ -7,35 +7,34 @@ import * as ui from './widgets.js';
 /** @typedef {import('./redfish.js').Risk} Risk */
 /** A risk of the system with that stable ID. @typedef {Risk & {system: string}} Found */
 
-/** Stands in while an upgrade has left a replica that publishes none. @type {Risk[]} */
-const unknownRisks = [
-  {
-    Id: 'DataOverwritten',
-    Actions: ['Start', 'Stop', 'Restart', 'Pause', 'Insert', 'Eject', 'BootImage'],
-    OverrideTargets: ['Cd', 'Pxe', 'UefiHttp', 'UefiBootNext'],
-    Message: 'The server does not say what this puts at risk. Data may be lost, or a control plane may lose quorum.',
-    Consent: 'Go ahead anyway',
-  },
-];
-
-/** @param {System} system */
-const published = (system) => system.Oem.KubeVirt.Risks ?? unknownRisks;
+/**
+ * Returns the system's risks, or throws. Every change passes through here: a missing list is not an empty one, and no
+ * consent can cover risks that are unknown.
+ * @param {System | undefined} system
+ */
+export function requireRisks(system) {
+  const risks = system?.Oem.KubeVirt.Risks;
+  if (risks) return risks;
+  throw new Error(
+    'The server does not publish the risks of a change, so this page changes nothing through it. Upgrade all of its replicas, and then reload the page.',
+  );
+}
 
 /** @param {System} system @param {string} id */
 function hasRisk(system, id) {
-  return published(system).some((risk) => risk.Id === id);
+  return requireRisks(system).some((risk) => risk.Id === id);
 }
 
 /** The same ID can also be a mere warning. @param {System} system @param {string} id */
 export function needsConsent(system, id) {
-  return published(system).some((risk) => risk.Id === id && risk.Consent);
+  return requireRisks(system).some((risk) => risk.Id === id && risk.Consent);
 }
 
 /** Returns the risks of sending an action to all of the systems. @param {string} action @param {System[]} systems @returns {Found[]} */
 export function risksOf(action, systems) {
   return systems.flatMap((system) => {
     const siblings = systems.filter((other) => groupOf(other) === groupOf(system));
-    return published(system)
+    return requireRisks(system)
       .filter(({ Actions }) => Actions.includes(action))
       .filter(({ Id, MinSystems = 0 }) => siblings.filter((other) => hasRisk(other, Id)).length >= MinSystems)
       .map((risk) => ({ ...risk, system: stableId(system) }));
@@ -44,7 +43,7 @@ export function risksOf(action, systems) {
 
 /** Returns the risks of a boot override for the target. @param {string} target @param {System} system @returns {Found[]} */
 export function overrideRisks(target, system) {
-  return published(system)
+  return requireRisks(system)
     .filter(({ OverrideTargets = [] }) => OverrideTargets.includes(target))
     .map((risk) => ({ ...risk, system: stableId(system) }));
 }

@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/labels"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
@@ -28,11 +27,8 @@ type Access struct {
 	Published string
 	Login     Login
 
-	route route
-	// isNamedByUser is true if the address is that of --bmc-url.
-	isNamedByUser bool
-	cluster       client.Reader
-	target        Target
+	route  route
+	target Target
 	// server is nil if the installation is unknown.
 	server *server
 	// matched is that of the finder.
@@ -50,15 +46,19 @@ func (a *Access) NewClient() *bmc.Client {
 // ReadSystem decodes the VM's ComputerSystem, or returns [ErrOtherVM]. If the VM is not exposed, the error says how to
 // change that.
 func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into any) error {
+	_, err := a.read(ctx, c, into)
+	return err
+}
+
+func (a *Access) read(ctx context.Context, c *bmc.Client, into any) (system evidence, err error) {
 	var body json.RawMessage
 	if err := c.Get(ctx, a.Address.Path(), &body); err != nil {
-		return a.explain(err)
+		return system, a.explain(err)
 	}
-	var system identity
 	if err := cmp.Or(json.Unmarshal(body, &system), json.Unmarshal(body, into)); err != nil {
-		return fmt.Errorf("invalid Redfish response: %w", err)
+		return system, fmt.Errorf("invalid Redfish response: %w", err)
 	}
-	return a.compare(system)
+	return system, a.compare(system)
 }
 
 func (a *Access) explain(err error) error {

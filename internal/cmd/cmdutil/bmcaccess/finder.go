@@ -84,7 +84,7 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 	return &Access{
 		Address:   bmc.AddressOf(r.service, t.VM.Namespace, t.VM.Name),
 		Published: cmp.Or(published, bmc.AddressOf(cmp.Or(r.published, r.service), t.VM.Namespace, t.VM.Name).String()),
-		Login:     login, route: r, isNamedByUser: f.Service != "", cluster: f.reader, target: t, server: f.server, matched: &f.matched,
+		Login:     login, route: r, target: t, server: f.server, matched: &f.matched,
 	}, nil
 }
 

@@ -229,17 +229,13 @@ func TestNoCredentialsAreSentInDoubt(t *testing.T) {
 	}
 }
 
-func TestOnlyAForwardedPortShowsThatAServerWithoutUIDsIsThisClusters(t *testing.T) {
-	w := newWorld(t, changes{deny(metav1.NamespaceSystem)})
+func TestEvenAForwardedPortTakesNoChangeToAServerWithoutRisks(t *testing.T) {
+	w := newWorld(t, nil)
 	w.Report = func(string) {}
-	change := func() error {
-		access, err := w.find(t)
-		require.NoError(t, err)
-		return access.NewClient().Send(t.Context(), http.MethodPatch, access.Address.Path(), nil, nil)
-	}
-	require.NoError(t, change())
-	w.installation.Expose(w.genuine.Listener.Addr().String())
-	require.ErrorIs(t, change(), ErrNoUID)
+	access, err := w.find(t)
+	require.NoError(t, err)
+	require.True(t, access.route.forwarded)
+	require.ErrorIs(t, access.NewClient().Send(t.Context(), http.MethodPatch, access.Address.Path(), nil, nil), ErrReadOnly)
 }
 
 func TestAnotherVMWithTheIDAsItsNameIsNotTheTarget(t *testing.T) {

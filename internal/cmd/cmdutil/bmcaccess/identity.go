@@ -4,40 +4,56 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"sync/atomic"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 var (
 	// ErrOtherVM means that the system is not the VM that was selected.
 	ErrOtherVM = errors.New("the server has another VM of that name")
-	// ErrNoUID means that a server of an earlier release may be that of another cluster.
-	ErrNoUID = errors.New("the server does not give the VM's UID")
+	// ErrReadOnly means that the server does not publish what the checks of a change need.
+	ErrReadOnly = errors.New("no change is sent to this server")
 )
 
-// identity is the part of a ComputerSystem that says which VM it is. A copy of a VM keeps all else, also its firmware UUID.
-type identity struct {
+// evidence is the part of a ComputerSystem that says which VM it is, and what a change would do. A copy of a VM keeps all
+// but the UID, also its firmware UUID.
+type evidence struct {
 	Oem struct {
 		KubeVirt struct {
 			client.ObjectKey
-			// UID is empty up to release 52769e8.
 			UID types.UID
+			risk.Report
 		}
 	}
 }
 
+// checkComplete is the one home of the rule that nothing is changed through a server that does not publish risks. A
+// missing list is not an empty one, and no consent can cover risks that are unknown.
+func (e *evidence) checkComplete() error {
+	var missing string
+	switch vm := &e.Oem.KubeVirt; {
+	case vm.Risks == nil:
+		missing = "the risks of a change"
+	case vm.UID == "":
+		missing = "the VM's UID"
+	case vm.Activities == nil:
+		missing = "the changes that are under way"
+	default:
+		return nil
+	}
+	return fmt.Errorf("%w, because it does not publish %s; upgrade it to the version of this command", ErrReadOnly, missing)
+}
+
 // compare fails if the system is known to be another VM.
-func (a *Access) compare(system identity) error {
+func (a *Access) compare(system evidence) error {
 	vm := system.Oem.KubeVirt
-	// An earlier release also takes a bare name for an ID, and another VM may have the name NAMESPACE.NAME.
+	// A server may take the ID for a bare name, and another VM may have the name NAMESPACE.NAME.
 	if vm.Name != "" && vm.ObjectKey != client.ObjectKeyFromObject(a.target.VM) {
 		return a.notExposed()
 	}
@@ -48,57 +64,35 @@ func (a *Access) compare(system identity) error {
 	return nil
 }
 
-// Verify fails unless the system is known to be the selected VM. The client of [Access.NewClient] calls it before each
-// change.
-func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
-	var system identity
-	if err := a.ReadSystem(ctx, c, &system); err != nil || system.Oem.KubeVirt.UID != "" {
+// ReadForChange is [Access.ReadSystem] for a system that a change is decided on. It returns [ErrReadOnly] unless that is
+// known to be the selected VM, and has its risks.
+func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into any) error {
+	system, err := a.read(ctx, c, into)
+	if err != nil {
 		return err
 	}
-	if a.cluster == nil { // the VM was selected on this very server
-		return nil
-	}
-	// A name is enough if the server is this cluster's, and the name still belongs to the VM.
-	if err := a.verifyCluster(ctx, c); err != nil {
-		return err
-	}
-	var current kubevirtv1.VirtualMachine
-	if err := a.cluster.Get(ctx, client.ObjectKeyFromObject(a.target.VM), &current); err != nil {
-		return err
-	}
-	system.Oem.KubeVirt.UID = current.UID
-	return a.compare(system)
+	return system.checkComplete()
 }
 
-// verifyCluster takes neither the installation's external address nor its certificate as evidence, because a restore
-// copies both.
-func (a *Access) verifyCluster(ctx context.Context, c *bmc.Client) error {
-	if a.route.forwarded {
-		return nil
-	}
-	var namespace corev1.Namespace
-	err := a.cluster.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &namespace)
-	isHidden := apierrors.IsForbidden(err) || apierrors.IsNotFound(err)
-	switch {
-	case isHidden && a.isNamedByUser: // a tenant has no other way to such a server
-		return nil
-	case isHidden:
-		return fmt.Errorf("%w; upgrade it, or confirm that it serves this cluster with --bmc-url %s", ErrNoUID, a.Address.Service)
-	case err != nil:
-		return err
-	}
-	var root struct{ UUID string }
-	if err := c.Get(ctx, bmc.ServiceRoot, &root); err != nil {
-		return err
-	}
-	if root.UUID != bmc.ServiceUUID(string(namespace.UID)) {
-		return fmt.Errorf("%w, and its UUID is not this cluster's; upgrade it, or give the right one with --bmc-url", ErrNoUID)
-	}
-	return nil
+// Verify fails if [Access.ReadForChange] does. The client of [Access.NewClient] calls it before each change.
+func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
+	return a.ReadForChange(ctx, c, &struct{}{})
 }
 
 // VerifyAddress is [Access.Verify] for an address that other clients will use. c is a client of that address.
-func VerifyAddress(ctx context.Context, cluster client.Reader, t Target, address bmc.Address, c *bmc.Client) error {
-	a := Access{Address: address, target: t, cluster: cluster, matched: new(atomic.Bool)}
+func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmc.Client) error {
+	a := Access{Address: address, target: t, matched: new(atomic.Bool)}
 	return a.Verify(ctx, c)
+}
+
+// VerifyServer is [Access.Verify] when no VM is selected. It judges the server by its first system, if it shows any.
+func VerifyServer(ctx context.Context, c *bmc.Client) error {
+	var page struct{ Members []evidence }
+	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", url.Values{"$top": {"1"}}, &page); err != nil {
+		return err
+	}
+	if len(page.Members) == 0 || page.Members[0].Oem.KubeVirt.Name == "" { // it may be deleted during the expansion
+		return nil
+	}
+	return page.Members[0].checkComplete()
 }

@@ -24,8 +24,6 @@ type Target struct {
 	VM *kubevirtv1.VirtualMachine
 	// Plane is the control plane that manages the VM, or nil.
 	Plane *v1alpha1.VirtualizedControlPlane
-	// PlaneDenied is true if the VM may have a control plane that the caller cannot read.
-	PlaneDenied bool
 }
 
 // Status returns what the control plane says about the VM. For another VM it has only the name.
@@ -117,13 +115,11 @@ func (t *Target) readPlane(ctx context.Context, c client.Reader) error {
 	}
 	var plane v1alpha1.VirtualizedControlPlane
 	err := c.Get(ctx, client.ObjectKey{Namespace: t.VM.Namespace, Name: name}, &plane)
-	switch {
-	case err == nil:
+	if err == nil {
 		t.Plane = &plane
-	case apierrors.IsForbidden(err):
-		t.PlaneDenied = true
-	case !apierrors.IsNotFound(err) && !meta.IsNoMatchError(err):
-		return err
 	}
-	return nil
+	if IsUnavailable(err) { // a tenant may use a member without being allowed to read its control plane
+		return nil
+	}
+	return err
 }

@@ -3,7 +3,6 @@ package members
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -36,8 +35,5 @@ func (m *Member) ReadDisks(ctx context.Context, c client.Reader, plane *v1alpha1
 	evidence := member.Assess(o, time.Now())
 	m.Data = evidence.Data
 	m.DataReason = evidence.DataReason
-	if i := slices.IndexFunc(evidence.Disks, func(d member.Disk) bool { return d.Fault == member.Terminating }); i >= 0 {
-		m.Doomed = &evidence.Disks[i]
-	}
 	return nil
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -28,8 +27,6 @@ type Member struct {
 	Claims map[string]*corev1.PersistentVolumeClaim
 	// DataReason says why Data is not Blank. ReadDisks sets it.
 	DataReason record.DataReason
-	// Doomed is a disk that only the running guest keeps from being deleted, or nil. ReadDisks sets it.
-	Doomed *member.Disk
 }
 
 // Names returns the VM names of all members, including those that are not created yet.

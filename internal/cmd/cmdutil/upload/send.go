@@ -8,13 +8,13 @@ import (
 	"html"
 	"io"
 	"net/http"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	uploadv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/upload/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
@@ -58,7 +58,7 @@ func (c *Client) send(ctx context.Context, volume string, file *File, progress f
 		if attempt == maxAttempts || isPermanent(err) {
 			return err
 		}
-		if err := sleep(ctx, c.pause<<(attempt-1)); err != nil {
+		if err := cmdutil.Sleep(ctx, c.pause<<(attempt-1)); err != nil {
 			return err
 		}
 	}
@@ -89,7 +89,7 @@ func (c *Client) awaitVolume(ctx context.Context, name string, seen bool) (cdiv1
 			seen = true
 			failedReads = 0
 		}
-		if err := sleep(ctx, c.pause); err != nil {
+		if err := cmdutil.Sleep(ctx, c.pause); err != nil {
 			return "", err
 		}
 	}
@@ -165,13 +165,4 @@ func isPermanent(err error) bool {
 		return answer.status < http.StatusBadGateway && answer.status != http.StatusConflict
 	}
 	return apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err)
-}
-
-func sleep(ctx context.Context, duration time.Duration) error {
-	select {
-	case <-time.After(duration):
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
