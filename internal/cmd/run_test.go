@@ -71,7 +71,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 	}{
 		"unknown flag":              {[]string{"serve", "--port=1"}, "unknown flag: --port (see kubevirt-redfish serve --help)"},
 		"kubectl's verb":            {[]string{"drain", "a"}, `unknown command "drain"; did you mean check-drain or maintain? (see kubevirt-redfish --help)`},
-		"unknown command's flags":   {[]string{"restart", "prod", "-n", "a"}, `unknown command "restart"; did you mean rolling-restart? (see kubevirt-redfish --help)`},
+		"unknown command's flags":   {[]string{"restart", "prod", "--member", "a"}, `unknown command "restart"; did you mean rolling-restart? (see kubevirt-redfish --help)`},
 		"mistyped flag":             {[]string{"status", "--wach"}, "unknown flag: --wach; did you mean --watch? (see kubevirt-redfish status --help)"},
 		"another program's consent": {[]string{"boot", "--yes"}, "unknown flag: --yes; to go ahead despite a risk, use --accept-risk with the ID that the refusal names (see kubevirt-redfish boot --help)"},
 		"mistyped action":           {[]string{"power", "of", "a"}, `power requires status, on, off or restart, not "of"; did you mean off? (see kubevirt-redfish power --help)`},
