@@ -17,8 +17,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-var _ redfish.ConsoleProvider = (*system)(nil)
-
 // consoles holds for each console the VMI subresource that a Kubernetes user must be allowed to get, the device that
 // the VM needs, and the permission that the service needs.
 var consoles = map[redfish.ConsoleKind]struct {

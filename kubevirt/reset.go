@@ -13,13 +13,7 @@ import (
 )
 
 // Reset implements [redfish.Machine].
-func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) {
-	task, _, err := s.ResetWithWarning(ctx, resetType)
-	return task, err
-}
-
-// ResetWithWarning is Reset, and also says if the VM's control plane could not spare it.
-func (s *system) ResetWithWarning(ctx context.Context, resetType redfish.ResetType) (task redfish.TaskID, warning string, err error) {
+func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (task redfish.TaskID, warning string, err error) {
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", "", err
 	}

@@ -44,7 +44,7 @@ func (s *system) Events() ([]redfish.PlatformEvent, error) {
 	return events, nil
 }
 
-// RecordChange implements [redfish.ChangeRecorder] with a Kubernetes Event on the VM.
+// RecordChange implements [redfish.Machine] with a Kubernetes Event on the VM.
 func (s *system) RecordChange(c redfish.ChangeRecord) { s.backend.recorder.Record(s.eventFor(c)) }
 
 // LogChange is RecordChange with an entry for the audit logs of all replicas.
@@ -82,7 +82,7 @@ func (s *system) Describe() *redfish.System {
 	})
 }
 
-// ConfirmPower implements [redfish.PowerConfirmer].
+// ConfirmPower implements [redfish.Machine].
 func (s *system) ConfirmPower(ctx context.Context) redfish.Machine {
 	if !s.readsOff() {
 		return s
@@ -125,7 +125,7 @@ func (s *system) beginChange(ctx context.Context) (*model.Machine, error) {
 	return s.backend.migrateLegacyNow(ctx, m, false)
 }
 
-// Refresh implements [redfish.Refresher].
+// Refresh implements [redfish.Machine].
 func (s *system) Refresh(ctx context.Context) (redfish.Machine, error) {
 	m, err := s.readLive(ctx)
 	if err != nil {

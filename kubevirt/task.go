@@ -90,5 +90,3 @@ func (b *Backend) awaitCancellation(ctx context.Context, m *model.Machine) error
 func hasNothingToUndo(m *model.Machine) bool {
 	return !m.HasVM() || !m.BootAction().Is(model.ActionCancelling)
 }
-
-var _ redfish.TaskFinder = (*Backend)(nil)

@@ -8,7 +8,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -37,20 +36,6 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 	request := &bootaction.Request{BootRequest: media.BootRequest{Options: options, Medium: medium}, Reset: resetType}
 	task, err := s.backend.bootActions.Begin(ctx, m, request)
 	return task, bootimage.Warnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
-}
-
-// VirtualCD names the virtual CD's drive and its last insertion. If-Match needs them to tell a change of the image from
-// one of the boot order.
-func (s *system) VirtualCD() (drive, insertion string) {
-	medium := s.Medium(redfish.MediaCd)
-	switch {
-	case medium == nil:
-		return markers.CdDisk, ""
-	case s.VM.Template.HasLegacyCD(medium):
-		return markers.LegacyDisk, medium.ID
-	default:
-		return markers.CdDisk, medium.ID
-	}
 }
 
 // AuthorizeMedia returns redfish.ErrDenied if RBAC denies a Kubernetes user InsertMedia.

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -27,10 +28,11 @@ type fakeBackend struct {
 // fakeMachine records writes without applying them.
 type fakeMachine struct {
 	redfish.System
+	noGuest
 	version   redfish.Version
 	resets    []redfish.ResetType
 	reset     func(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) // nil succeeds
-	warning   string                                                                         // returned by ResetWithWarning
+	warning   string                                                                         // returned by Reset
 	changes   []redfish.Change
 	media     []string       // media calls received
 	task      redfish.TaskID // returned by InsertMedia
@@ -38,16 +40,21 @@ type fakeMachine struct {
 	events    []redfish.PlatformEvent
 	eventsErr error
 	records   []redfish.ChangeRecord
-	insertion string // returned by VirtualCD
+	entries   []audit.Entry
 }
 
 const fakeCD = "virtual-cd"
 
-func (m *fakeMachine) VirtualCD() (drive, insertion string) { return fakeCD, m.insertion }
-
 func (m *fakeMachine) RecordChange(record redfish.ChangeRecord) {
 	m.records = append(m.records, record)
 }
+
+func (m *fakeMachine) LogChange(record redfish.ChangeRecord, entry audit.Entry) {
+	m.RecordChange(record)
+	m.entries = append(m.entries, entry)
+}
+
+func (m *fakeMachine) Changes() []audit.Entry { return m.entries }
 
 func (m *fakeMachine) ID() redfish.SystemID      { return m.System.ID }
 func (m *fakeMachine) Identity() string          { return m.KubeVirt.Namespace + "/" + m.KubeVirt.Name }
@@ -56,41 +63,46 @@ func (m *fakeMachine) Describe() *redfish.System { described := m.System; return
 
 func (m *fakeMachine) Events() ([]redfish.PlatformEvent, error) { return m.events, m.eventsErr }
 
-func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) {
+func (m *fakeMachine) Refresh(context.Context) (redfish.Machine, error) { return m, nil }
+func (m *fakeMachine) ConfirmPower(context.Context) redfish.Machine     { return m }
+func (m *fakeMachine) AuthorizeMedia(context.Context) error             { return nil }
+
+func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, string, error) {
+	audit.NoteWrite(ctx)
 	m.resets = append(m.resets, resetType)
 	if m.reset == nil {
-		return "", nil
+		return "", m.warning, nil
 	}
-	return m.reset(ctx, resetType)
-}
-
-func (m *fakeMachine) ResetWithWarning(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, string, error) {
-	task, err := m.Reset(ctx, resetType)
+	task, err := m.reset(ctx, resetType)
 	return task, m.warning, err
 }
 
-func (m *fakeMachine) Configure(_ context.Context, change redfish.Change) error {
+func (m *fakeMachine) Configure(ctx context.Context, change redfish.Change) error {
 	change, err := change.Resolve(&m.System)
 	if err != nil {
 		return err
 	}
 	if !reflect.ValueOf(change).IsZero() {
+		audit.NoteWrite(ctx)
 		m.changes = append(m.changes, change)
 	}
 	return m.writeErr
 }
 
-func (m *fakeMachine) InsertMedia(_ context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
+func (m *fakeMachine) InsertMedia(ctx context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
+	audit.NoteWrite(ctx)
 	m.media = append(m.media, strings.Replace(fmt.Sprintf("insert %s %+v", device, medium), " Replace:false", "", 1))
 	return m.task, m.writeErr
 }
 
-func (m *fakeMachine) EjectMedia(_ context.Context, device redfish.MediaID) error {
+func (m *fakeMachine) EjectMedia(ctx context.Context, device redfish.MediaID) error {
+	audit.NoteWrite(ctx)
 	m.media = append(m.media, "eject "+string(device))
 	return m.writeErr
 }
 
-func (m *fakeMachine) VerifyMedia(_ context.Context, device redfish.MediaID, verify bool) error {
+func (m *fakeMachine) VerifyMedia(ctx context.Context, device redfish.MediaID, verify bool) error {
+	audit.NoteWrite(ctx)
 	m.media = append(m.media, fmt.Sprintf("verify %s %t", device, verify))
 	return m.writeErr
 }
@@ -191,4 +203,17 @@ func (f *fakeBackend) Tasks(principal auth.Principal) ([]redfish.Task, error) {
 		}
 	}
 	return visible, f.err
+}
+
+func (f *fakeBackend) Task(_ context.Context, principal auth.Principal, id redfish.TaskID) (*redfish.Task, error) {
+	visible, err := f.Tasks(principal)
+	if err != nil {
+		return nil, err
+	}
+	for _, task := range visible {
+		if task.ID == id {
+			return &task, nil
+		}
+	}
+	return nil, redfish.ErrNotFound
 }

@@ -20,6 +20,7 @@ func runningMachine(namespace, name string) *fakeMachine {
 			redfish.ResetOn, redfish.ResetForceOn, redfish.ResetForceOff, redfish.ResetGracefulShutdown, redfish.ResetGracefulRestart,
 			redfish.ResetForceRestart, redfish.ResetPowerCycle, redfish.ResetPushPowerButton, redfish.ResetPause, redfish.ResetResume,
 		},
+		VirtualCD: redfish.VirtualCD{Drive: fakeCD},
 		Boot: redfish.Boot{
 			Enabled: redfish.BootDisabled, Target: redfish.BootNone,
 			Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootHdd, redfish.BootPxe, redfish.BootNext},
@@ -53,9 +54,10 @@ func bareMachine(namespace, name string) *fakeMachine {
 	m := runningMachine(namespace, name)
 	m.System = redfish.System{
 		ID: m.ID(), SerialNumber: m.SerialNumber, Power: redfish.PowerOff, Status: m.Status, Resets: m.Resets,
-		Boot:     redfish.Boot{Enabled: redfish.BootDisabled, Target: redfish.BootNone, Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd}},
-		Media:    emptyMedia(),
-		KubeVirt: redfish.KubeVirt{Namespace: namespace, Name: name},
+		VirtualCD: m.VirtualCD,
+		Boot:      redfish.Boot{Enabled: redfish.BootDisabled, Target: redfish.BootNone, Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd}},
+		Media:     emptyMedia(),
+		KubeVirt:  redfish.KubeVirt{Namespace: namespace, Name: name},
 	}
 	return m
 }

@@ -30,10 +30,9 @@ type System struct {
 	Disks        []Disk             // likewise, without CD-ROMs
 	LastReset    time.Time          // when the VMI started; zero when off
 	Media        []VirtualMedia
+	VirtualCD    VirtualCD
 	Tasks        []Task
 	KubeVirt     KubeVirt
-
-	cd virtualCD // set by describe
 }
 
 // PowerState is Resource.PowerState.
@@ -162,6 +161,15 @@ type BootDevice struct {
 	ID     string // name of the disk or interface
 	Source BootSource
 }
+
+// VirtualCD identifies the virtual CD, which is a boot device only at times. If-Match needs it to tell a change of the image
+// from one of the boot order.
+type VirtualCD struct {
+	Drive     string // the ID that it has whenever it is in [Boot].Devices
+	Insertion string // differs for each insertion, and is no secret
+}
+
+func (cd VirtualCD) device() BootDevice { return BootDevice{ID: cd.Drive, Source: BootCd} }
 
 // Indicator is the state of the light that identifies a system.
 type Indicator string

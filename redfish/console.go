@@ -37,26 +37,19 @@ func serveConsole(kind ConsoleKind) handler {
 	}
 }
 
-// consoleMachine is a VM that has consoles.
-type consoleMachine interface {
-	Machine
-	ConsoleProvider
-}
-
 var errConsolesOff = &Error{
 	Status: http.StatusNotImplemented, Message: MsgGeneralError,
 	Detail: "Consoles are turned off. An administrator can turn them on with console.enabled.",
 }
 
 // authorizeConsole returns the VM {SystemId} if the caller may use its console now.
-func (req *request) authorizeConsole(kind ConsoleKind) (consoleMachine, error) {
-	found, err := req.machine()
+func (req *request) authorizeConsole(kind ConsoleKind) (Machine, error) {
+	m, err := req.machine()
 	if err != nil {
 		return nil, err
 	}
-	m, ok := found.(consoleMachine)
 	switch {
-	case !ok || !req.service.consoles.isEnabled():
+	case !req.service.consoles.isEnabled():
 		return nil, errConsolesOff
 	case !needComponents.allows(&req.principal, ""):
 		return nil, &Error{Status: http.StatusForbidden, Message: MsgInsufficientPrivilege, Detail: "Consoles need the Operator role."}
@@ -83,7 +76,7 @@ func (r *relay) start(req *request) error {
 		return err
 	}
 	consoles.takeOver(r)
-	if r.useLog != nil {
+	if r.kind.isExclusive() {
 		r.logUse(ReasonConsoleOpened, "opened")
 	} else {
 		req.auditChange(ReasonConsoleOpened, "opened the "+string(r.kind))

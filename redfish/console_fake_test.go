@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -49,7 +50,7 @@ type consoleEnv struct {
 // withConsoles runs a test with a running guest and a fake clock.
 func withConsoles(t *testing.T, test func(t *testing.T, env *consoleEnv)) {
 	t.Helper()
-	env := &consoleEnv{fakeBackend: newBackend(), state: guestState{vmi: "first", node: "a"}}
+	env := &consoleEnv{fakeBackend: newBackend(), state: guestState{vmi: "first", node: "a", shared: &sharedUses{}}}
 	env.opts = options(env) // outside the bubble, because it shares key pairs and hashes between tests
 	synctest.Test(t, func(t *testing.T) {
 		env.t, env.opened, env.dialed, env.closed = t, make(chan *fakeConsole, 100), make(chan net.Conn), make(chan struct{})
@@ -105,14 +106,26 @@ func (env *consoleEnv) Machine(principal auth.Principal, id redfish.SystemID) (r
 	} else if env.state.findErr != nil {
 		return nil, env.state.findErr
 	}
-	guest := guestMachine{m, env.state, env.opened}
-	if env.state.shared != nil {
-		return sharingMachine{guest, env.state.shared}, nil
-	}
-	return guest, nil
+	return guestMachine{m, env.state, env.opened}, nil
 }
 
-// guestMachine is a snapshot that implements redfish.ConsoleProvider and redfish.Refresher.
+// noGuest implements redfish.ConsoleProvider for the tests that open no console.
+type noGuest struct{}
+
+func (noGuest) AuthorizeConsole(context.Context, redfish.ConsoleKind) error { return nil }
+func (noGuest) SerialHistory(context.Context) ([]string, error)             { return nil, nil }
+func (noGuest) LogConsoleUse(redfish.ChangeRecord, audit.ConsoleUse)        {}
+func (noGuest) ConsoleUses(context.Context) ([]audit.ConsoleUse, error)     { return nil, nil }
+
+func (noGuest) OpenConsole(context.Context, redfish.ConsoleKind) (redfish.Console, error) {
+	return nil, redfish.ErrUnavailable
+}
+
+func (noGuest) OpenFreeScreen(context.Context) (redfish.Console, error) {
+	return nil, redfish.ErrUnavailable
+}
+
+// guestMachine is a snapshot of a VM whose guest has consoles.
 type guestMachine struct {
 	redfish.Machine
 	state  guestState
@@ -155,6 +168,14 @@ func (m guestMachine) OpenFreeScreen(ctx context.Context) (redfish.Console, erro
 		return nil, redfish.ErrConflict
 	}
 	return m.OpenConsole(ctx, redfish.GraphicalConsole)
+}
+
+func (m guestMachine) LogConsoleUse(record redfish.ChangeRecord, use audit.ConsoleUse) {
+	m.state.shared.LogConsoleUse(record, use)
+}
+
+func (m guestMachine) ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error) {
+	return m.state.shared.ConsoleUses(ctx)
 }
 
 // fakeConsole is the guest's end of a console.

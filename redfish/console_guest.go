@@ -16,19 +16,6 @@ const (
 	consoleGrace = 10 * time.Second
 )
 
-// freeScreenOpener is an optional interface of a [ConsoleProvider].
-type freeScreenOpener interface {
-	// OpenFreeScreen is OpenConsole for the graphical console, but fails with ErrConflict if another client has it.
-	OpenFreeScreen(ctx context.Context) (Console, error)
-}
-
-// interruptionReporter is an optional interface of a [Console].
-type interruptionReporter interface {
-	// WasInterrupted reports whether the platform has ended the connection for another reason than a new client. In
-	// doubt it returns false. It makes a few API calls.
-	WasInterrupted(ctx context.Context) bool
-}
-
 // instance identifies where a guest runs. It is zero while no VMI is running.
 type instance struct{ uid, node string }
 
@@ -97,7 +84,7 @@ type consoleAttempts struct {
 }
 
 // open returns neither a console nor an error if it should be called again.
-func (a *consoleAttempts) open(ctx context.Context, m consoleMachine, kind ConsoleKind) (Console, error) {
+func (a *consoleAttempts) open(ctx context.Context, m Machine, kind ConsoleKind) (Console, error) {
 	if time.Now().Before(a.next) {
 		return nil, nil
 	}
@@ -115,9 +102,9 @@ func (a *consoleAttempts) open(ctx context.Context, m consoleMachine, kind Conso
 	return guest, err
 }
 
-func (a *consoleAttempts) connect(ctx context.Context, m consoleMachine, kind ConsoleKind) (Console, error) {
-	if opener, ok := m.(freeScreenOpener); ok && a.preserve {
-		return opener.OpenFreeScreen(ctx)
+func (a *consoleAttempts) connect(ctx context.Context, m Machine, kind ConsoleKind) (Console, error) {
+	if a.preserve {
+		return m.OpenFreeScreen(ctx)
 	}
 	return m.OpenConsole(ctx, kind)
 }
@@ -198,10 +185,9 @@ func (k ConsoleKind) gracePeriod() time.Duration {
 func (r *relay) explainLoss(ctx context.Context, guest Console, at instance) error {
 	ctx, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()
-	var m Machine
 	m, err := r.check()
-	if cached, ok := m.(Refresher); ok && err == nil {
-		m, err = cached.Refresh(ctx)
+	if err == nil {
+		m, err = m.Refresh(ctx)
 	}
 	if err != nil || !r.kind.isExclusive() || instanceOf(m) != at {
 		return err
@@ -209,7 +195,7 @@ func (r *relay) explainLoss(ctx context.Context, guest Console, at instance) err
 	if takenOver := r.successor(ctx); takenOver != nil {
 		return takenOver
 	}
-	if reporter, ok := guest.(interruptionReporter); !ok || !reporter.WasInterrupted(ctx) {
+	if !guest.WasInterrupted(ctx) {
 		return closeLost
 	}
 	if r.kind == GraphicalConsole {

@@ -8,13 +8,6 @@ import (
 	"unicode"
 )
 
-// serialHistorian is an optional interface of a [ConsoleProvider].
-type serialHistorian interface {
-	// SerialHistory returns the last lines that the running guest has printed, without their line breaks, and none if no
-	// guest runs. It bounds their size, and makes a few API calls.
-	SerialHistory(ctx context.Context) ([]string, error)
-}
-
 var (
 	mediaText  = []string{"text/plain", "text/*", "*/*"}
 	headerText = []string{"text/plain; charset=utf-8"}
@@ -28,13 +21,9 @@ func serveSerialHistory(req *request) error {
 	if err != nil {
 		return err
 	}
-	historian, ok := m.(serialHistorian)
-	if !ok {
-		return &Error{Status: http.StatusNotImplemented, Message: MsgGeneralError, Detail: "This platform keeps no serial history."}
-	}
 	ctx, cancel := context.WithTimeout(req.r.Context(), writeTimeout)
 	defer cancel()
-	lines, err := historian.SerialHistory(ctx)
+	lines, err := m.SerialHistory(ctx)
 	if err != nil {
 		return err
 	}

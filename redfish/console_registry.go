@@ -61,7 +61,7 @@ func (c *consoleRegistry) configure(o ConsoleOptions) {
 
 // replaces reports whether r takes the console from other.
 func (r *relay) replaces(other *relay) bool {
-	return r != other && !r.preserveSession && r.kind.isExclusive() && r.kind == other.kind && r.identity == other.identity
+	return r != other && !r.preserveSession && r.kind.isExclusive() && r.kind == other.kind && r.machine.Identity() == other.machine.Identity()
 }
 
 // checkLimits returns the error that add would return.

@@ -25,29 +25,27 @@ const (
 // relay connects a client's WebSocket to the console of whichever VMI is running.
 type relay struct {
 	// req is a copy of the handshake request that only run's goroutine uses, apart from its service.
-	req      request
-	kind     ConsoleKind
-	identity string // of the VM
-	holder   holder
+	req     request
+	kind    ConsoleKind
+	machine Machine // as it was at the handshake
+	holder  holder
 	// preserveSession is set by a client that reconnects by itself, so that it takes the screen from nobody.
 	preserveSession bool
 	// onlyIfFree is set by a client that asks its user before it takes a console over.
 	onlyIfFree bool
 	use        audit.ConsoleUse
-	useLog     consoleUseLog // nil if the use is not shared
 	client     *websocket.Conn
 	input      chan []byte
 	cancel     context.CancelCauseFunc
 }
 
 func newRelay(req *request, kind ConsoleKind, m Machine) *relay {
-	r := &relay{req: *req, kind: kind, identity: m.Identity(), holder: holderOf(&req.principal), input: make(chan []byte)}
+	r := &relay{req: *req, kind: kind, machine: m, holder: holderOf(&req.principal), input: make(chan []byte)}
 	r.preserveSession = kind == GraphicalConsole && req.r.URL.Query().Get("preserveSession") == "true"
 	r.use = newConsoleUse(req, kind)
 	if kind.isExclusive() {
 		r.onlyIfFree = req.r.URL.Query().Get("takeOver") == "false"
 		r.use.TakesOver = !r.onlyIfFree && !r.preserveSession
-		r.useLog, _ = m.(consoleUseLog)
 	}
 	r.req.ResponseWriter, r.req.auditAttrs = nil, slices.Clone(req.auditAttrs)
 	return r
@@ -110,7 +108,7 @@ func (r *relay) pingClient(ctx context.Context) {
 }
 
 // check authenticates and authorizes the client again. Like any request, it keeps the session alive.
-func (r *relay) check() (consoleMachine, error) {
+func (r *relay) check() (Machine, error) {
 	principal, err := r.req.service.Authenticator.Authenticate(r.req.r)
 	if err != nil {
 		return nil, err
@@ -121,7 +119,7 @@ func (r *relay) check() (consoleMachine, error) {
 	current := r.req // the audit record keeps the VM that was opened
 	current.principal = principal
 	m, err := current.authorizeConsole(r.kind)
-	if err == nil && m.Identity() != r.identity {
+	if err == nil && m.Identity() != r.machine.Identity() {
 		return nil, ErrNotFound // another VM has taken the name
 	}
 	return m, err

@@ -12,14 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// consoleUseLog is an optional interface of a [ConsoleProvider], through which replicas learn who has a console.
-type consoleUseLog interface {
-	// LogConsoleUse takes the place of [ChangeRecorder].RecordChange. It must not block.
-	LogConsoleUse(record ChangeRecord, use audit.ConsoleUse)
-	// ConsoleUses returns the records of all replicas, in any order. It usually makes one API call.
-	ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error)
-}
-
 const (
 	reasonConsoleInUse  ChangeReason = "RedfishConsoleInUse"
 	reasonConsoleClosed ChangeReason = "RedfishConsoleClosed"
@@ -41,16 +33,17 @@ func newConsoleUse(req *request, kind ConsoleKind) audit.ConsoleUse {
 	return use
 }
 
-// logUse tells the other replicas about this connection. verb stands between the user and the console.
+// logUse tells the other replicas about this connection, if it keeps other clients out. verb stands between the user and
+// the console.
 func (r *relay) logUse(reason ChangeReason, verb string) {
-	if r.useLog == nil {
+	if !r.kind.isExclusive() {
 		return
 	}
 	use := r.use
 	use.At = r.req.service.Now()
 	use.Closed = reason == reasonConsoleClosed
 	message := "User " + strconv.Quote(use.User) + " " + verb + " the " + use.Console
-	r.useLog.LogConsoleUse(ChangeRecord{Reason: reason, Message: message, At: use.At}, use)
+	r.machine.LogConsoleUse(ChangeRecord{Reason: reason, Message: message, At: use.At}, use)
 }
 
 func (r *relay) renewUse(ctx context.Context) {
@@ -68,12 +61,12 @@ func (r *relay) renewUse(ctx context.Context) {
 
 // currentUse returns the connection that has the console on any replica. found is false if there is none.
 func (r *relay) currentUse(ctx context.Context) (use audit.ConsoleUse, found bool, err error) {
-	if r.useLog == nil {
+	if !r.kind.isExclusive() {
 		return use, false, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, consoleUseTimeout)
 	defer cancel()
-	records, err := r.useLog.ConsoleUses(ctx)
+	records, err := r.machine.ConsoleUses(ctx)
 	use, found = audit.CurrentUse(records, r.use.Console, r.req.service.Now())
 	return use, found, err
 }

@@ -35,11 +35,6 @@ func (s *sharedUses) ConsoleUses(context.Context) ([]audit.ConsoleUse, error) {
 	return slices.Clone(s.records), s.err
 }
 
-type sharingMachine struct {
-	guestMachine
-	*sharedUses
-}
-
 func TestClientCanLeaveAConsoleToItsUser(t *testing.T) {
 	withConsoles(t, func(t *testing.T, env *consoleEnv) {
 		for _, uri := range []string{serialURI, graphicalURI} {

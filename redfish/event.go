@@ -195,6 +195,3 @@ func isSameMessage(wanted, id string) bool {
 	wantedRegistry, _, qualified := strings.Cut(wanted, ".")
 	return wantedKey == key && (!qualified || wantedRegistry == registry)
 }
-
-// Deprecated: Use [VMEvent].
-type Occurrence = VMEvent

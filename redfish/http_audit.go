@@ -26,9 +26,7 @@ type acceptedChange struct {
 // auditChange notes that the backend has accepted a change, unless it is known to have written nothing. Only a request's
 // first change counts.
 func (req *request) auditChange(reason ChangeReason, text string) {
-	_, notesWrites := req.target.(changeLog)
-	wroteNothing := notesWrites && req.writes.None()
-	if req.change == nil && !wroteNothing {
+	if req.change == nil && !req.writes.None() {
 		req.change = &acceptedChange{reason, text}
 	}
 }
@@ -46,13 +44,13 @@ func (req *request) auditTarget(at time.Time, from string) {
 		User: string(req.principal.User), Owner: string(req.principal.Owner()), From: from,
 	}.Bounded()
 	kind := req.auditKind()
-	if shared, ok := req.target.(changeLog); ok && kind == auditedChange {
-		shared.LogChange(req.changeRecord(at), entry)
+	if kind == auditedChange {
+		req.target.LogChange(req.changeRecord(at), entry)
 		return
 	}
 	req.service.audits.add(kind, req.target, entry)
-	if recorder, ok := req.target.(ChangeRecorder); ok && req.change != nil {
-		recorder.RecordChange(req.changeRecord(at))
+	if req.change != nil {
+		req.target.RecordChange(req.changeRecord(at))
 	}
 }
 

@@ -12,19 +12,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 )
 
-// changeLog is an optional interface of a [Machine] that shares its accepted changes among replicas. Such a Machine
-// also calls [audit.NoteWrite] for each write. With any other, every accepted request counts as a change.
-type changeLog interface {
-	// LogChange takes the place of [ChangeRecorder].RecordChange. It must not block.
-	LogChange(record ChangeRecord, entry audit.Entry)
-	// Changes returns the entries of all replicas from a cache, in any order.
-	Changes() []audit.Entry
-}
-
 // auditKind divides a VM's audit log. Each kind has its own capacity, so that it cannot displace another.
 type auditKind int
 
 const (
+	// auditedChange is shared among the replicas by [MachineLog], so an auditStore has none.
 	auditedChange auditKind = iota
 	auditedConsole
 	// auditedScreenshot is apart from the consoles, because each visit to a VM's overview in the web UI opens one.
@@ -92,10 +84,7 @@ func (a *auditStore) add(kind auditKind, m Machine, entry audit.Entry) {
 
 // list returns a VM's entries together with the shared ones, newest first.
 func (a *auditStore) list(m Machine) []audit.Entry {
-	var all []audit.Entry
-	if shared, ok := m.(changeLog); ok {
-		all = append(all, shared.Changes()...)
-	}
+	all := slices.Clone(m.Changes())
 	for _, byMachine := range a.byKind {
 		entries, _ := byMachine.Peek(m.Identity())
 		all = append(all, entries...)

@@ -34,7 +34,7 @@ func (m *fakeMachine) setBootOrder(order string) {
 	for name := range strings.FieldsSeq(order) {
 		m.Boot.Devices = append(m.Boot.Devices, devices[name])
 		if devices[name] == cd {
-			m.insertion = name
+			m.VirtualCD.Insertion = name
 		}
 	}
 	m.version.Object++

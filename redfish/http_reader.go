@@ -23,10 +23,10 @@ func (req *request) machine() (Machine, error) {
 // machineByID reads the VM live at the start of a PATCH, whose If-Match and body are compared with the resource.
 func (req *request) machineByID(id SystemID) (Machine, error) {
 	m, err := req.service.Backend.Machine(req.principal, id)
-	if cached, ok := m.(Refresher); ok && req.readsLive {
+	if err == nil && req.readsLive {
 		req.readsLive = false
 		req.system, req.target = m.ID(), m // for the audit record if the read fails
-		m, err = cached.Refresh(req.r.Context())
+		m, err = m.Refresh(req.r.Context())
 	}
 	if err != nil {
 		return nil, err
@@ -40,8 +40,8 @@ func (req *request) machineContent(id SystemID, build builder) (content, error) 
 	if err != nil {
 		return content{}, err
 	}
-	if cached, ok := m.(PowerConfirmer); ok && req.confirmsOff && req.route.reportsPower {
-		m = cached.ConfirmPower(req.r.Context())
+	if req.confirmsOff && req.route.reportsPower {
+		m = m.ConfirmPower(req.r.Context())
 	}
 	key := req.r.URL.Path
 	if id != m.ID() {
@@ -50,6 +50,6 @@ func (req *request) machineContent(id SystemID, build builder) (content, error) 
 	version := m.Version()
 	version.Service += req.service.consoles.switches.Load()
 	return content{key: key, version: version, build: func() (resource, error) {
-		return build(req.service, describe(m), req.vars)
+		return build(req.service, m.Describe(), req.vars)
 	}}, nil
 }

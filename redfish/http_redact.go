@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"context"
 	"errors"
 	"net/url"
 )
@@ -12,6 +11,11 @@ type redactable interface {
 	// redact returns the resource without the URL's secrets, or nil if it has none.
 	redact() resource
 }
+
+var (
+	_ redactable = virtualMedia{}
+	_ redactable = computerSystem{}
+)
 
 func (v virtualMedia) redact() resource {
 	image := stringValue(v.Image)
@@ -50,21 +54,12 @@ func withoutSecrets(image string) string {
 	return u.String()
 }
 
-// mediaAuthorizer is an optional interface of a [Machine] whose platform has a say in who may change it.
-type mediaAuthorizer interface {
-	// AuthorizeMedia returns ErrDenied if the caller may not insert media. It caches its decisions.
-	AuthorizeMedia(ctx context.Context) error
-}
-
 // authorizeMedia returns ErrDenied if the caller may not insert media into the request's VM.
 func (req *request) authorizeMedia() error {
 	if !needComponents.allows(&req.principal, "") {
 		return ErrDenied
 	}
-	if m, ok := req.target.(mediaAuthorizer); ok {
-		return m.AuthorizeMedia(req.r.Context())
-	}
-	return nil
+	return req.target.AuthorizeMedia(req.r.Context())
 }
 
 // redactFor returns the form of a response that the caller may see. If that is unknown it fails, because a client that

@@ -1,6 +1,7 @@
 package redfish_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -112,6 +113,8 @@ type countingMachine struct {
 }
 
 func (c countingMachine) Describe() *redfish.System { *c.described++; return c.Machine.Describe() }
+
+func (c countingMachine) ConfirmPower(context.Context) redfish.Machine { return c }
 
 func (c *countingBackend) Machine(_ auth.Principal, id redfish.SystemID) (redfish.Machine, error) {
 	m := *c.machines[0]

@@ -10,31 +10,9 @@ import (
 // The virtual CD enters and leaves BootOrder with its image, so that property changes although nobody has set it. This
 // file keeps that from failing the PATCH of a client that has read the System before.
 
-// virtualCDReporter is an optional interface of a [Machine] whose virtual CD is a boot device only at times.
-type virtualCDReporter interface {
-	// VirtualCD returns the ID that the virtual CD has whenever it is in [Boot].Devices, and a value that is no secret
-	// and differs for each insertion. It makes no API call.
-	VirtualCD() (drive, insertion string)
-}
-
-type virtualCD struct {
-	device    BootDevice
-	insertion string
-}
-
-// describe returns the VM's description with its virtual CD.
-func describe(m Machine) *System {
-	system := *m.Describe()
-	if reporter, ok := m.(virtualCDReporter); ok {
-		drive, insertion := reporter.VirtualCD()
-		system.cd = virtualCD{BootDevice{ID: drive, Source: BootCd}, insertion}
-	}
-	return &system
-}
-
 // bootWithoutMedia returns what If-Match compares in place of the properties that change with the image.
 func bootWithoutMedia(m *System) map[string]string {
-	others := slices.DeleteFunc(slices.Clone(m.Boot.Devices), func(d BootDevice) bool { return d == m.cd.device })
+	others := slices.DeleteFunc(slices.Clone(m.Boot.Devices), func(d BootDevice) bool { return d == m.VirtualCD.device() })
 	return map[string]string{
 		"BootOrder": fmt.Sprint(others),
 		"BootNext":  fmt.Sprint(m.Boot.Next), // the property is null while its device is absent
@@ -48,11 +26,11 @@ type cdPlacement struct {
 }
 
 func newCDPlacement(m *System) cdPlacement {
-	index := slices.Index(m.Boot.Devices, m.cd.device)
+	index := slices.Index(m.Boot.Devices, m.VirtualCD.device())
 	if index < 0 {
 		return cdPlacement{}
 	}
-	p := cdPlacement{insertion: shortHash([]byte(m.cd.insertion))}
+	p := cdPlacement{insertion: shortHash([]byte(m.VirtualCD.Insertion))}
 	if index < len(m.Boot.Devices)-1 {
 		p.position = strconv.Itoa(index)
 	}
@@ -74,8 +52,8 @@ func (p cdPlacement) wasMovedSince(part string) bool {
 // dropAbsentCD removes what a client has written back about a virtual CD that has left BootOrder since its read. A request
 // that only moves the absent CD forward cannot be honoured, and is left for [Change.Resolve] to reject.
 func (c *Change) dropAbsentCD(m *System) {
-	cd := m.cd.device
-	if cd.ID == "" || slices.Contains(m.Boot.Devices, cd) {
+	cd := m.VirtualCD.device()
+	if slices.Contains(m.Boot.Devices, cd) {
 		return
 	}
 	id := bootOptionIDs(&System{Boot: Boot{Devices: append([]BootDevice{cd}, m.Boot.Devices...)}})[0]

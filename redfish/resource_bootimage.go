@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"net/http"
@@ -12,15 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
-
-// imageBooter is an optional interface of a [Machine] that has the action KubeVirt.BootImage.
-type imageBooter interface {
-	// BootImage returns the action's task, or "" for a dry run. After an error nothing has changed. Errors wrap ErrInvalid
-	// if the image is unusable, ErrConflict, ErrUnavailable or ErrForbidden.
-	BootImage(ctx context.Context, medium Medium, resetType ResetType, options bootimage.Options) (task TaskID, warnings bootimage.Warnings, err error)
-	// CancelTask returns once the action has been undone, or ErrConflict if the task cannot be cancelled.
-	CancelTask(ctx context.Context, id TaskID) error
-}
 
 const (
 	bootImagePath = "/Actions/Oem/" + bootimage.Action
@@ -54,8 +44,6 @@ type bootImageRequest struct {
 	options   bootimage.Options
 }
 
-var errNoImageBooter = &Refusal{Kind: ErrForbidden, Reason: "The backend of this service does not implement " + bootimage.Action + "."}
-
 // bootImage handles KubeVirt.BootImage. It responds 202 with a task, and to a dry run 204, or 200 with a warning.
 func bootImage(req *request) error {
 	m, err := req.machine()
@@ -70,12 +58,8 @@ func bootImage(req *request) error {
 	if err != nil {
 		return err
 	}
-	booter, ok := m.(imageBooter)
-	if !ok {
-		return errNoImageBooter
-	}
 	req.auditAttrs = append(req.auditAttrs, r.auditAttrs()...)
-	task, warnings, err := booter.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
+	task, warnings, err := m.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
 	switch {
 	case errors.Is(err, ErrInvalid):
 		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", bootimage.Action}, Err: err}
@@ -181,11 +165,7 @@ func cancelTask(req *request) error {
 	}
 	req.system = m.ID()
 	req.target = m
-	booter, ok := m.(imageBooter)
-	if !ok {
-		return &Error{Status: http.StatusMethodNotAllowed, Message: MsgOperationNotAllowed}
-	}
-	if err := booter.CancelTask(req.r.Context(), task.ID); err != nil {
+	if err := m.CancelTask(req.r.Context(), task.ID); err != nil {
 		return err
 	}
 	if !task.Over() {

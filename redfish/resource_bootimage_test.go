@@ -9,11 +9,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-func (m *fakeMachine) BootImage(_ context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
+func (m *fakeMachine) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
 	m.media = append(m.media, fmt.Sprintf("boot %s %s %v", medium.Image, resetType, options))
 	var warnings bootimage.Warnings
 	if strings.HasSuffix(medium.Image, "/unreachable.iso") {
@@ -22,10 +23,14 @@ func (m *fakeMachine) BootImage(_ context.Context, medium redfish.Medium, resetT
 	if options.DryRun {
 		return "", warnings, m.writeErr
 	}
+	audit.NoteWrite(ctx)
 	return "cp1.node-0.b0", warnings, m.writeErr
 }
 
-func (m *fakeMachine) CancelTask(context.Context, redfish.TaskID) error { return m.writeErr }
+func (m *fakeMachine) CancelTask(ctx context.Context, _ redfish.TaskID) error {
+	audit.NoteWrite(ctx)
+	return m.writeErr
+}
 
 const (
 	bootImageURI = node0 + "/Actions/Oem/KubeVirt.BootImage"

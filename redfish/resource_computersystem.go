@@ -325,7 +325,7 @@ func patchSystem(req *request) error {
 		return err
 	}
 	var change Change
-	system := describe(m)
+	system := m.Describe()
 	return req.servePatch(change.systemSetters(system), func() error {
 		change.dropAbsentCD(system)
 		return req.configure(m, change)
@@ -436,7 +436,7 @@ func resetSystem(req *request) error {
 		return err
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
-	task, warning, err := resetWithWarning(req.r.Context(), m, ResetType(value))
+	task, warning, err := m.Reset(req.r.Context(), ResetType(value))
 	if err == nil {
 		req.auditChange(ReasonReset, "requested reset "+value)
 	}

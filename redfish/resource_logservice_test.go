@@ -64,11 +64,12 @@ func TestAuditLogListsDeniedWrites(t *testing.T) {
 	require.Empty(t, readLogEntries(t, s, "admin", manager+"cp1.node-0"+auditEntries), "a request for a hidden VM is not in its log")
 }
 
+// The requests are invalid, because it is the backend that keeps and bounds the accepted changes.
 func TestAuditLogIsBoundedPerVM(t *testing.T) {
 	s := redfish.New(options(newBackend()))
-	serve(s, request(http.MethodPost, system+"cp2.node-0"+reset, "admin", resetOn))
+	serve(s, request(http.MethodPost, system+"cp2.node-0"+reset, "admin", "{"))
 	for range 100 {
-		serve(s, request(http.MethodPost, node0+reset, "admin", resetOn))
+		serve(s, request(http.MethodPost, node0+reset, "admin", "{"))
 	}
 	entries := readLogEntries(t, s, "admin", manager+"cp1.node-0"+auditEntries)
 	require.Len(t, entries, 32)

@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"log/slog"
@@ -29,21 +28,6 @@ func newMemberBody(m *Member) *memberBody {
 		Phase: m.Phase, Healthy: m.Healthy, Members: m.Members, HealthyMembers: m.HealthyMembers, Quorum: m.Quorum,
 		Maintenance: optional(m.Maintenance), MayHoldData: m.MayHoldData, DisruptionWarning: optional(m.DisruptionWarning),
 	}
-}
-
-// warningResetter is an optional interface of a [Machine] that can be a member of a control plane.
-type warningResetter interface {
-	// ResetWithWarning takes the place of Reset. The warning is [Member].DisruptionWarning just before the reset, from
-	// live reads, or "" if the reset disrupts nothing.
-	ResetWithWarning(ctx context.Context, resetType ResetType) (task TaskID, warning string, err error)
-}
-
-func resetWithWarning(ctx context.Context, m Machine, resetType ResetType) (task TaskID, warning string, err error) {
-	if resetter, ok := m.(warningResetter); ok {
-		return resetter.ResetWithWarning(ctx, resetType)
-	}
-	task, err = m.Reset(ctx, resetType)
-	return task, "", err
 }
 
 // sendActionResult responds to an accepted action: 202 if it has a task, else 200 if it has a warning, else 204. The

@@ -123,21 +123,9 @@ func (req *request) sendAccepted(id TaskID, warnings ...Message) error {
 
 // task returns ErrNotFound unless the task belongs to a visible VM.
 func (req *request) task(id TaskID) (*Task, error) {
-	if finder, ok := req.service.Backend.(TaskFinder); ok {
-		ctx, cancel := context.WithTimeout(req.r.Context(), writeTimeout)
-		defer cancel()
-		return finder.Task(ctx, req.principal, id)
-	}
-	all, err := req.service.Backend.Tasks(req.principal)
-	if err != nil {
-		return nil, err
-	}
-	for i := range all {
-		if all[i].ID == id {
-			return &all[i], nil
-		}
-	}
-	return nil, ErrNotFound
+	ctx, cancel := context.WithTimeout(req.r.Context(), writeTimeout)
+	defer cancel()
+	return req.service.Backend.Task(ctx, req.principal, id)
 }
 
 func taskResource(t *Task) taskBody {

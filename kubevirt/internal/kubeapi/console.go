@@ -58,6 +58,10 @@ func (s socket) Receive() ([]byte, error) {
 
 func (s socket) Send(input []byte) error { return s.WriteMessage(websocket.BinaryMessage, input) }
 
+// WasInterrupted is false, because the connection alone cannot tell; see [Clients.WithVNCProbe] and
+// [Clients.WithRestartCheck].
+func (socket) WasInterrupted(context.Context) bool { return false }
+
 // PollScreenshots takes a first screenshot, and then one each second while the caller waits for it.
 func (c *Clients) PollScreenshots(ctx context.Context, path string) (redfish.Console, error) {
 	take := func(ctx context.Context) ([]byte, error) {
@@ -101,6 +105,8 @@ func (s *screenshots) Receive() (image []byte, err error) {
 }
 
 func (*screenshots) Send([]byte) error { return nil }
+
+func (*screenshots) WasInterrupted(context.Context) bool { return false }
 
 func (s *screenshots) Close() error {
 	s.cancel()

@@ -49,6 +49,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		HostName:   cmp.Or(m.VM.OptionalFields().Hostname, m.Name),
 		Firmware:   firmwareOf(m, hw),
 		Boot:       Boot(m),
+		VirtualCD:  virtualCDOf(m),
 		Interfaces: interfacesOf(m, hw), Disks: disksOf(m, hw, in),
 		KubeVirt: platformOf(m),
 	}

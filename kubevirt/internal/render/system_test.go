@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -40,8 +41,9 @@ func TestStoppedVMIsRenderedFromItsTemplate(t *testing.T) {
 			{ID: "scratch", Bus: "virtio", CapacityBytes: modeltest.GiB, Source: "emptyDisk"},
 			{ID: "init", Bus: "virtio", Source: "cloudInit"},
 		},
-		Media:    []redfish.VirtualMedia{emptyDevice(redfish.MediaCd), emptyDevice(redfish.MediaUSB)},
-		KubeVirt: redfish.KubeVirt{Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
+		Media:     []redfish.VirtualMedia{emptyDevice(redfish.MediaCd), emptyDevice(redfish.MediaUSB)},
+		VirtualCD: redfish.VirtualCD{Drive: markers.CdDisk},
+		KubeVirt:  redfish.KubeVirt{Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
 	}
 	want.KubeVirt.Report = s.KubeVirt.Report // see risk_test.go
 	require.Equal(t, want, s)

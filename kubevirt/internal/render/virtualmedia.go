@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -144,4 +145,16 @@ func migrationCondition(m *model.Machine, device redfish.MediaID) redfish.Condit
 		return redfish.Condition{}
 	}
 	return newCondition(redfish.HealthWarning, "The medium prevents live migration. Set datavolume.storage_class to a class with ReadWriteMany volumes.", c.Since)
+}
+
+func virtualCDOf(m *model.Machine) redfish.VirtualCD {
+	medium := m.Medium(redfish.MediaCd)
+	switch {
+	case medium == nil:
+		return redfish.VirtualCD{Drive: markers.CdDisk}
+	case m.VM.Template.HasLegacyCD(medium):
+		return redfish.VirtualCD{Drive: markers.LegacyDisk, Insertion: medium.ID}
+	default:
+		return redfish.VirtualCD{Drive: markers.CdDisk, Insertion: medium.ID}
+	}
 }
