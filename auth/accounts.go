@@ -33,6 +33,7 @@ const (
 
 // AccountStore persists client-created accounts.
 type AccountStore interface {
+	Refresher
 	// Change applies edit and returns once the result has been reported. It makes one API call, and calls edit again
 	// after a conflict. An error from edit is wrapped and aborts the change.
 	Change(ctx context.Context, edit func(map[UserName]Account) error) error
@@ -104,7 +105,12 @@ func (a *Accounts) publish() {
 }
 
 // Refresh implements [Refresher].
-func (a *Accounts) Refresh(ctx context.Context) error { return Refresh(ctx, a.store) }
+func (a *Accounts) Refresh(ctx context.Context) error {
+	if a.store == nil {
+		return nil
+	}
+	return a.store.Refresh(ctx)
+}
 
 // List returns all accounts, sorted by name.
 func (a *Accounts) List() []Account {

@@ -21,6 +21,8 @@ func (m *fakeAccountStore) OnChange(report func(map[UserName]Account)) {
 	report(m.accounts)
 }
 
+func (*fakeAccountStore) Refresh(context.Context) error { return nil }
+
 func (m *fakeAccountStore) Change(_ context.Context, edit func(map[UserName]Account) error) error {
 	next := map[UserName]Account{}
 	maps.Copy(next, m.accounts)

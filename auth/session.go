@@ -45,6 +45,7 @@ type SessionState struct {
 
 // SessionStore persists sessions.
 type SessionStore interface {
+	Refresher
 	// Change applies edit and returns once the result has been reported. It makes one API call, and calls edit again
 	// after a conflict.
 	Change(ctx context.Context, edit func(*SessionState)) error
@@ -52,18 +53,10 @@ type SessionStore interface {
 	OnChange(report func(SessionState))
 }
 
-// Refresher is an optional interface of a store whose reports may lag behind other replicas.
+// Refresher is the part of a store that catches up with other replicas, behind which its reports may lag.
 type Refresher interface {
 	// Refresh returns once the current state has been reported. It makes at most one API call.
 	Refresh(ctx context.Context) error
-}
-
-// Refresh refreshes a store if it is a [Refresher].
-func Refresh(ctx context.Context, store any) error {
-	if refresher, ok := store.(Refresher); ok {
-		return refresher.Refresh(ctx)
-	}
-	return nil
 }
 
 // MemorySessions is an in-memory [SessionStore]. The zero value is ready to use.
@@ -89,6 +82,9 @@ func (m *MemorySessions) OnChange(report func(SessionState)) {
 	m.report = report
 	report(m.state)
 }
+
+// Refresh implements [SessionStore]. No other replica shares the store.
+func (*MemorySessions) Refresh(context.Context) error { return nil }
 
 // withEdit returns an edited copy.
 func (s SessionState) withEdit(edit func(*SessionState)) SessionState {

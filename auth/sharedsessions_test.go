@@ -39,10 +39,20 @@ type sharedStore struct {
 // replica sees its own writes immediately and those of others after lag.
 type replica struct {
 	*sharedStore
-	own int
+	own   int
+	reads int // calls of Refresh
 }
 
 func (s *sharedStore) replica() *replica { return &replica{sharedStore: s} }
+
+func (r *replica) Refresh(context.Context) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.reads++; r.err == nil {
+		r.reports[r.own](r.writes, r.state)
+	}
+	return r.err
+}
 
 func (r *replica) OnChange(report func(SessionState)) {
 	r.mu.Lock()

@@ -1,7 +1,6 @@
 package auth
 
 import (
-	"context"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -172,23 +171,8 @@ func TestUnknownTokenWaitersAreBounded(t *testing.T) {
 	})
 }
 
-// refreshingReplica can read the store without waiting for its watch.
-type refreshingReplica struct {
-	*replica
-	reads int
-}
-
-func (r *refreshingReplica) Refresh(context.Context) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.reads++; r.err == nil {
-		r.reports[r.own](r.writes, r.state)
-	}
-	return r.err
-}
-
-func newRefreshingReplica(t *testing.T, s *sharedStore) (*Authenticator, *refreshingReplica) {
-	store := &refreshingReplica{replica: s.replica()}
+func newRefreshingReplica(t *testing.T, s *sharedStore) (*Authenticator, *replica) {
+	store := s.replica()
 	a, err := NewAuthenticator(Options{Sessions: NewSessions(SessionOptions{Store: store, Lag: time.Second})})
 	require.NoError(t, err)
 	a.SetDirectory(directory(t, operator(hashOfA())))

@@ -73,10 +73,6 @@ func (w *tokenWaiter) await(ctx context.Context, s *Sessions, token TokenHash) (
 
 // refresh reads the store, unless a read with a number above arrival has succeeded. Waiters thus share one read per Lag.
 func (w *tokenWaiter) refresh(ctx context.Context, store SessionStore, arrival uint64) error {
-	refresher, ok := store.(Refresher)
-	if !ok {
-		return nil
-	}
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
 	select {
@@ -89,7 +85,7 @@ func (w *tokenWaiter) refresh(ctx context.Context, store SessionStore, arrival u
 		return nil
 	}
 	read := w.reads.Add(1)
-	if err := refresher.Refresh(ctx); err != nil {
+	if err := store.Refresh(ctx); err != nil {
 		return err
 	}
 	w.lastSuccess = read

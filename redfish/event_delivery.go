@@ -184,7 +184,7 @@ func (s *Service) terminate(ctx context.Context, id SubscriptionID, reason strin
 
 // unsubscribe deletes a user's subscriptions with one read, for those made through other replicas, and at most one write.
 func (s *Service) unsubscribe(ctx context.Context, user auth.UserName) error {
-	if err := auth.Refresh(ctx, s.Subscriptions); err != nil {
+	if err := s.Subscriptions.Refresh(ctx); err != nil {
 		return err
 	}
 	if !slices.ContainsFunc(s.hub.list(), func(sub Subscription) bool { return sub.User == user && !sub.isStream() }) {

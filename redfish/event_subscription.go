@@ -57,6 +57,7 @@ func (s *Subscription) owner() auth.Owner { return cmp.Or(s.Streamed, auth.Owner
 
 // SubscriptionStore persists push subscriptions.
 type SubscriptionStore interface {
+	auth.Refresher
 	// Change applies edit and returns its error, or nil once the result has been reported. It makes one API call, and
 	// calls edit again after a conflict.
 	Change(ctx context.Context, edit func(map[SubscriptionID]Subscription) error) error
@@ -84,6 +85,9 @@ func (m *MemorySubscriptions) Change(_ context.Context, edit func(map[Subscripti
 	m.report(next)
 	return nil
 }
+
+// Refresh implements [SubscriptionStore]. No other replica shares the store.
+func (*MemorySubscriptions) Refresh(context.Context) error { return nil }
 
 // OnChange implements [SubscriptionStore].
 func (m *MemorySubscriptions) OnChange(report func(map[SubscriptionID]Subscription)) {

@@ -31,8 +31,8 @@ type route struct {
 	reportsPower bool
 	// owner is nil for resources without one.
 	owner func(req *request) auth.Owner
-	// store, if set, returns the store that holds the resource, which may be an [auth.Refresher].
-	store func(s *Service) any
+	// store, if set, returns the store that holds the resource.
+	store func(s *Service) auth.Refresher
 
 	rules *accessRules // derived from schema
 	allow []string     // the Allow header, derived from the handlers
@@ -117,7 +117,7 @@ func (rt *route) refreshStore(req *request) error {
 	if rt.store == nil || req.r.Method != http.MethodPatch && rt.checkExists(req) == nil {
 		return nil
 	}
-	return auth.Refresh(req.r.Context(), rt.store(req.service))
+	return rt.store(req.service).Refresh(req.r.Context())
 }
 
 func (rt *route) ownerOf(req *request) auth.Owner {

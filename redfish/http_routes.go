@@ -1,6 +1,10 @@
 package redfish
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+)
 
 // routes returns the route table. The router tries it in order, so polled URIs come first.
 func routes() []route {
@@ -125,12 +129,12 @@ func accessRoutes() []route {
 		{path: sessionsURI, schema: schemaSessionCollection, get: sessionCollection, post: createSession},
 		{path: sessionsURI + "/Members", schema: schemaSessionCollection, post: createSession},
 		{path: sessionsURI + "/{SessionId}", schema: schemaSession, get: sessionByID, remove: deleteSession, owner: sessionOwner,
-			store: func(s *Service) any { return s.Sessions.Store }},
+			store: func(s *Service) auth.Refresher { return s.Sessions.Store }},
 		{path: accountServiceURI, schema: schemaAccountService, get: static(accountServiceResource)},
 		{path: accountsURI, schema: schemaManagerAccountCollection, get: accountCollection, post: createAccount},
 		{path: accountsURI + "/Members", schema: schemaManagerAccountCollection, post: createAccount},
 		{path: accountsURI + "/{ManagerAccountId}", schema: schemaManagerAccount, get: accountByID, patch: patchAccount, remove: deleteAccount, owner: accountOwner,
-			store: func(s *Service) any { return s.Accounts }},
+			store: func(s *Service) auth.Refresher { return s.Accounts }},
 		{path: rolesURI, schema: schemaRoleCollection, get: static(roleCollection)},
 		{path: rolesURI + "/{RoleId}", schema: schemaRole, get: roleByID},
 		{path: privilegeMapURI, schema: schemaPrivilegeRegistry, get: static(privilegeMap)},
@@ -178,7 +182,7 @@ func eventRoutes() []route {
 		{path: subscriptionsURI, schema: schemaEventDestinationCollection, get: subscriptionCollection, post: createSubscription},
 		{path: subscriptionsURI + "/Members", schema: schemaEventDestinationCollection, post: createSubscription},
 		{path: subscriptionsURI + "/{EventDestinationId}", schema: schemaEventDestination, get: subscriptionByID, patch: patchSubscription, remove: deleteSubscription, owner: subscriptionOwner,
-			store: func(s *Service) any { return s.Subscriptions }},
+			store: func(s *Service) auth.Refresher { return s.Subscriptions }},
 	}
 }
 

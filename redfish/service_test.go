@@ -76,6 +76,8 @@ type fakeAccountStore struct {
 
 func (m *fakeAccountStore) OnChange(report func(map[auth.UserName]auth.Account)) { m.report = report }
 
+func (*fakeAccountStore) Refresh(context.Context) error { return nil }
+
 func (m *fakeAccountStore) Change(_ context.Context, edit func(map[auth.UserName]auth.Account) error) error {
 	next := maps.Clone(m.stored)
 	if next == nil {

@@ -32,10 +32,7 @@ type Sessions struct {
 	logger *slog.Logger
 }
 
-var (
-	_ auth.SessionStore = (*Sessions)(nil)
-	_ auth.Refresher    = (*Sessions)(nil)
-)
+var _ auth.SessionStore = (*Sessions)(nil)
 
 func NewSessions(client kubernetes.Interface, namespace string, logger *slog.Logger) *Sessions {
 	return &Sessions{secret: NewSecret(client, namespace, sessionSecret, logger), logger: logger}
