@@ -100,8 +100,10 @@ func (v *validator) allowsPatch(ifMatch []string) bool {
 		if unquoted := strings.Trim(tag, `"`); tag == `"`+unquoted+`"` {
 			tag = unquoted
 		}
-		// Earlier releases issue the hash of the body alone, and run beside this one during an upgrade.
-		return tag == v.body || v.hasSameSettings(tag)
+		if v.settings == "" {
+			return tag == v.body
+		}
+		return v.hasSameSettings(tag)
 	})
 }
 

@@ -1,8 +1,6 @@
 package redfish_test
 
 import (
-	"crypto/sha256"
-	"encoding/base64"
 	"net/http"
 	"strings"
 	"testing"
@@ -167,16 +165,11 @@ func TestAlteredETagFailsIfMatch(t *testing.T) {
 	}
 }
 
-// During a rolling upgrade, a client may have read from a release whose ETag is only the hash of the body.
-func TestReleasedETagMatchesAnUnchangedBody(t *testing.T) {
-	f := newBackend()
-	s := redfish.New(options(f))
-	_, members, _ := strings.Cut(serve(s, get("admin", node0)).Body.String(), ",") // without @odata.etag
-	hash := sha256.Sum256([]byte("{" + members))
-	released := `"` + base64.RawURLEncoding.EncodeToString(hash[:12]) + `"`
-	require.Equal(t, http.StatusOK, patchIfMatch(s, node0, released, onceCd))
-	f.machines[0].setBootOrder("nic root")
-	require.Equal(t, http.StatusPreconditionFailed, patchIfMatch(s, node0, released, onceCd))
+func TestHashOfTheBodyAloneDoesNotAllowAPatch(t *testing.T) {
+	s := redfish.New(options(newBackend()))
+	hash, _, hasChecksum := strings.Cut(strings.Trim(readETag(t, s, node0), `"`), ".")
+	require.True(t, hasChecksum)
+	require.Equal(t, http.StatusPreconditionFailed, patchIfMatch(s, node0, `"`+hash+`"`, onceCd))
 }
 
 func TestRedactedETagDoesNotDependOnTheSecret(t *testing.T) {
