@@ -17,7 +17,7 @@
 //   - resource_metadata.go: $metadata, the OData service document and JsonSchemaFile
 //
 // It may import the standard library, auth, auth/tlscert, schemas, internal/audit, internal/bootimage, internal/text,
-// and the router, cache, UUID and metrics libraries, but no Kubernetes or KubeVirt package.
+// and the router, cache, UUID, JSON and metrics libraries, but no Kubernetes or KubeVirt package.
 //
 // Read first: [Backend], [System], [Service].
 package redfish

@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/go-json-experiment/json/jsontext"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -41,9 +43,7 @@ func (req *request) readBody() (map[string]json.RawMessage, error) {
 		// Err stays nil: the cause quotes a character of the body, which must not be logged.
 		return nil, &Error{Status: http.StatusBadRequest, Message: MsgMalformedJSON, Detail: describeSyntaxError(text, syntaxErr)}
 	}
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.UseNumber()
-	if err := checkShape(d, maxDepth); err != nil {
+	if err := checkShape(text); err != nil {
 		return nil, err
 	}
 	var members map[string]json.RawMessage
@@ -67,29 +67,23 @@ func describeSyntaxError(text []byte, err *json.SyntaxError) string {
 }
 
 // checkShape rejects valid JSON that is nested too deeply or has duplicate keys.
-func checkShape(d *json.Decoder, depth int) error {
-	start := mustToken(d)
-	if start != json.Delim('{') && start != json.Delim('[') {
-		return nil
-	}
-	if depth == 0 {
-		return &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody, Detail: fmt.Sprintf("JSON nesting exceeds the limit of %d levels.", maxDepth)}
-	}
-	seen := map[string]bool{}
-	for d.More() {
-		if start == json.Delim('{') {
-			name, _ := mustToken(d).(string)
-			if seen[name] {
-				return &Error{Status: http.StatusBadRequest, Message: MsgPropertyDuplicate, Args: []string{text.Truncate(name, maxShownValue)}}
-			}
-			seen[name] = true
+func checkShape(body []byte) error {
+	// encoding/json, which decodes the body afterwards, accepts invalid UTF-8 too.
+	d := jsontext.NewDecoder(bytes.NewReader(body), jsontext.AllowInvalidUTF8(true))
+	for d.StackDepth() <= maxDepth {
+		_, err := d.ReadToken()
+		if errors.Is(err, io.EOF) {
+			return nil
 		}
-		if err := checkShape(d, depth-1); err != nil {
-			return err
+		if invalid, ok := errors.AsType[*jsontext.SyntacticError](err); ok && errors.Is(err, jsontext.ErrDuplicateName) {
+			name := text.Truncate(invalid.JSONPointer.LastToken(), maxShownValue)
+			return &Error{Status: http.StatusBadRequest, Message: MsgPropertyDuplicate, Args: []string{name}}
+		}
+		if err != nil { // the cause may quote the body, which must not be logged
+			return &Error{Status: http.StatusBadRequest, Message: MsgMalformedJSON}
 		}
 	}
-	mustToken(d)
-	return nil
+	return &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody, Detail: fmt.Sprintf("JSON nesting exceeds the limit of %d levels.", maxDepth)}
 }
 
 // isJSON accepts application/json with any parameters, and a missing type: hand-written scripts leave it out.
@@ -99,12 +93,4 @@ func isJSON(contentType string) bool {
 	}
 	kind, _, err := mime.ParseMediaType(contentType)
 	return err == nil && kind == "application/json"
-}
-
-func mustToken(d *json.Decoder) json.Token {
-	t, err := d.Token()
-	if err != nil {
-		panic(fmt.Errorf("failed to parse validated JSON: %w", err))
-	}
-	return t
 }

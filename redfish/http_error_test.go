@@ -114,6 +114,7 @@ func bodyFailures() map[string]failureCase {
 		"400 duplicate key":          {post("admin", node0+reset, `{"ResetType":"On","ResetType":"ForceOff"}`), nil, newFailure(400, []string{"PropertyDuplicate", "ResetType"})},
 		"400 duplicate key, escaped": {post("admin", node0+reset, `{"ResetType":"On","Reset\u0054ype":"ForceOff"}`), nil, newFailure(400, []string{"PropertyDuplicate", "ResetType"})},
 		"400 duplicate key, nested":  {request(http.MethodPatch, node0, "admin", `{"Boot":{"a":[{"b":1,"b":1}]}}`), nil, newFailure(400, []string{"PropertyDuplicate", "b"})},
+		"400 duplicate key, with /":  {post("admin", node0+reset, `{"a/~b":1,"a/~b":1}`), nil, newFailure(400, []string{"PropertyDuplicate", "a/~b"})},
 		"400 deep":                   {post("admin", node0+reset, `{"ResetType":`+strings.Repeat("[", 9000)+strings.Repeat("]", 9000)+`}`), nil, newFailure(400, []string{"UnrecognizedRequestBody"})},
 		"413 large body":             {post("admin", node0+reset, `{"ResetType":"`+strings.Repeat("x", 200_000)+`"}`), nil, newFailure(413, []string{"PayloadTooLarge"})},
 		"415 form":                   {withHeader(post("admin", node0+reset, resetOn), "Content-Type", "application/x-www-form-urlencoded"), nil, newFailure(415, []string{"UnrecognizedRequestBody"})},
