@@ -79,6 +79,7 @@ func TestOnlyValidCredentialsAuthenticate(t *testing.T) {
 		"hashed password":             {basic("operator1", "pw-A"), "operator1"},
 		"plaintext with a colon":      {basic("plain", "with:colon"), "plain"},
 		"scheme in other case":        {header("bAsIc b3BlcmF0b3IxOnB3LUE="), "operator1"},
+		"spaces after the scheme":     {header("Basic   b3BlcmF0b3IxOnB3LUE="), "operator1"},
 		"wrong password":              {basic("operator1", "pw-B"), ""},
 		"empty password":              {basic("operator1", ""), ""},
 		"prefix of the password":      {basic("plain", "with"), ""},

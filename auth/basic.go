@@ -38,7 +38,8 @@ func basicHeader(name, password string) string {
 	return basicPrefix + base64.StdEncoding.EncodeToString([]byte(name+":"+password))
 }
 
-// parseBasic decodes a Basic header. The password may contain colons.
+// parseBasic decodes a Basic header. The password may contain colons. Unlike [http.Request.BasicAuth], it accepts several
+// spaces after the scheme, which RFC 9110, section 11.4, allows.
 func parseBasic(header string) (UserName, []byte, bool) {
 	_, encoded, _ := strings.Cut(header, " ")
 	decoded, err := base64.StdEncoding.DecodeString(strings.Trim(encoded, " "))
