@@ -3,8 +3,8 @@ package cmdutil
 import (
 	"io"
 	"slices"
-	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -24,8 +24,7 @@ var bmcConnectionFlags = []string{
 // which are those of serve. If out is a terminal, the flags' descriptions are wrapped to its width.
 func SetUsage(root *cobra.Command, out io.Writer) {
 	width := widthOf(out)
-	root.SetUsageTemplate(strings.ReplaceAll(root.UsageTemplate(), ".FlagUsages", ".FlagUsagesWrapped "+strconv.Itoa(width)))
-	printUsage := root.UsageFunc()
+	printUsage := wrapFlags(root.UsageFunc(), width)
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		apart := pflag.NewFlagSet("", pflag.ContinueOnError)
 		cmd.Flags().VisitAll(func(flag *pflag.Flag) {
@@ -42,6 +41,29 @@ func SetUsage(root *cobra.Command, out io.Writer) {
 		}
 		return err
 	})
+}
+
+// wrapFlags makes Cobra's usage function wrap the flags' descriptions. SetUsageTemplate could do that, but it would link
+// text/template, which keeps the linker from dropping unused methods and makes the program 40% larger.
+func wrapFlags(printUsage func(*cobra.Command) error, width int) func(*cobra.Command) error {
+	return func(cmd *cobra.Command) error {
+		var unwrapped strings.Builder
+		out := cmd.OutOrStderr()
+		cmd.SetOut(&unwrapped)
+		err := printUsage(cmd)
+		cmd.SetOut(out)
+		usage := unwrapped.String()
+		for _, flags := range []*pflag.FlagSet{cmd.LocalFlags(), cmd.InheritedFlags()} {
+			usage = strings.Replace(usage, flagUsages(flags, 0), flagUsages(flags, width), 1)
+		}
+		cmd.Print(usage)
+		return err
+	}
+}
+
+// flagUsages lists the flags as Cobra does, without the final line break.
+func flagUsages(flags *pflag.FlagSet, width int) string {
+	return strings.TrimRightFunc(flags.FlagUsagesWrapped(width), unicode.IsSpace)
 }
 
 // widthOf returns 0, which turns wrapping off, unless out is a terminal.
