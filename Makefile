@@ -310,9 +310,15 @@ soak-administrator: ## have a random administrator do 100 actions on the lab for
 
 ##@ Benchmarks
 
+.PHONY: test-limits
+test-limits: build ## check the limits that do not depend on timing: the program's size, allocations, API calls and heap
+	E2E_BINARY='$(E2E_BINARY)' $(TEST) -v ./test/bench
+
+# The test of the target cluster's checks is a part of make test. It runs here too, so that one run reports every figure.
 .PHONY: bench
-bench: ## measure CPU, memory and API requests against their limits
-	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp ./controlplane/target
+bench: test-limits ## run test-limits, and measure CPU time and resident memory against their limits
+	$(TEST) -v -run '^TestSteadyTargetCausesFewWrites' ./controlplane/target
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
 
 .PHONY: bench-fence
 bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)

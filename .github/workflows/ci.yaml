@@ -43,6 +43,7 @@ jobs:
           cache-dependency-path: source/**/go.sum
       - run: make verify
       - run: make test
+      - run: make test-limits
       - run: make test-releases
       - run: make test-chart test-alerts
       - run: make lint

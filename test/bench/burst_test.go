@@ -58,7 +58,7 @@ func runBurst(b *testing.B, count int) burstCost {
 	}
 	vmis, fence := watchVMIs(b, kubeconfig), p.connectSystem(b, otherNamespace, 0)
 	defer vmis.Stop()
-	p.waitIdle(b)
+	p.waitIdle(b, 2*time.Second)
 
 	calls, cpu, startTime := p.apiRequests(b), p.cpu(b), time.Now()
 	ctx, cancel := context.WithCancel(b.Context())

@@ -15,13 +15,13 @@ import (
 )
 
 // startCluster starts a stub API server for the fleet and returns its kubeconfig.
-func startCluster(b *testing.B, m fleet) (kubeconfig string) {
-	b.Helper()
+func startCluster(t testing.TB, m fleet) (kubeconfig string) {
+	t.Helper()
 	config := &rest.Config{BearerToken: "bench"}
-	cluster := startRole(b, "cluster", strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
-	cluster.readReport(b, &config.Host)
-	cluster.readReport(b, &config.CAData)
-	return harness.KubeconfigFile(b, config)
+	cluster := startRole(t, "cluster", strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
+	cluster.readReport(t, &config.Host)
+	cluster.readReport(t, &config.CAData)
+	return harness.KubeconfigFile(t, config)
 }
 
 // serveCluster is the stub API server role. It serves paginated lists of pre-encoded objects over HTTP/2, and idle

@@ -1,6 +1,8 @@
-// Package bench measures CPU time, memory and API requests. Each run has its own baseline: a bare HTTP server that
-// serves the same bytes, or decoding the same objects once. Only ratios and exact counts can fail; absolute numbers
-// depend on the hardware and are only printed.
+// Package bench measures CPU time, memory and API requests.
+//
+// The tests hold the limits that do not depend on timing, and `make test-limits` runs them in CI. The benchmarks need an
+// idle machine. Each has its own baseline: a bare HTTP server that serves the same bytes, or decoding the same objects
+// once. Times depend on the hardware, so most are only printed, and their ratios to the baseline have the limits.
 //
 // Each measured server is a separate process: the real binary, or this test binary re-executed in a role. The package
 // may import the harness and anything that is not internal.

@@ -26,22 +26,22 @@ import (
 const (
 	// maxLoadedRSS is the limit in bytes with 1,000 VMs under load. It includes the resident pages of the program's file.
 	maxLoadedRSS = 100 << 20
-	// maxProgramSize is the limit in bytes for the stripped program.
-	maxProgramSize = 52_000_000
-	// maxHeapPerVM is the limit in bytes for a VM and its VMI.
-	maxHeapPerVM = 5 << 10
+	// maxProgramSize is the limit in bytes for the stripped program, 10% above its size. A call that can reach a method
+	// by its name, as text/template does, makes the linker keep every exported method and exceeds it.
+	maxProgramSize = 55_750_000
+	// maxHeapPerVM is the limit in bytes for a VM and its VMI, about 10% above what they take.
+	maxHeapPerVM = 5.5 * (1 << 10)
 	// maxResponseCacheHeap is independent of the number of VMs and of a System's size: the cache's 10 MiB, plus the
 	// matched routes and a margin.
 	maxResponseCacheHeap = 13 << 20
 )
 
-// BenchmarkProgramSize measures the file of the stripped program.
-func BenchmarkProgramSize(b *testing.B) {
-	file, err := os.Stat(string(harness.Product(b)))
-	require.NoError(b, err)
-	b.ReportMetric(0, "ns/op")
-	record("stripped program, MB", "%.1f", float64(file.Size())/1e6)
-	checkRatio(b, "stripped program / 52 MB", float64(file.Size())/maxProgramSize, 1)
+// TestProgramSize measures the file of the stripped program.
+func TestProgramSize(t *testing.T) {
+	skipIfShort(t)
+	file, err := os.Stat(string(harness.Product(t)))
+	require.NoError(t, err)
+	checkRatio(t, "stripped program, MB", float64(file.Size())/1e6, maxProgramSize/1e6)
 }
 
 // BenchmarkResident measures the peak RSS of the binary with 1,000 VMs, while clients read every system and the
@@ -61,23 +61,20 @@ func BenchmarkResident(b *testing.B) {
 	checkRatio(b, "1,000 VMs under load: peak RSS / 100 MiB", float64(peak)/maxLoadedRSS, 1)
 }
 
-// BenchmarkHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after
+// TestHeap measures the live heap of the real cache and service with 5,000 VMs, after the initial sync and after
 // every system has been read.
-func BenchmarkHeap(b *testing.B) {
+func TestHeap(t *testing.T) {
+	skipIfShort(t)
 	m := fleet{count: 5000, namespaces: 1}
-	cache := startRole(b, "cache", startCluster(b, m), strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
+	cache := startRole(t, "cache", startCluster(t, m), strconv.Itoa(m.count), strconv.Itoa(m.namespaces))
 	var empty, full, crawled, recrawled int
 	for _, heap := range []*int{&empty, &full, &crawled, &recrawled} {
-		cache.readReport(b, heap)
+		cache.readReport(t, heap)
 	}
 	perVM := float64(full-empty) / float64(m.count)
-	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(perVM/1024, "KiB/machine")
-	record("heap per VM with 5,000 VMs, KiB", "%.2f", perVM/1024)
-	checkRatio(b, "heap per VM / 5 KiB", perVM/maxHeapPerVM, 1)
-	record("response cache after reading every system, MiB", "%.1f", float64(crawled-full)/(1<<20))
-	checkRatio(b, "response cache / 13 MiB", float64(crawled-full)/maxResponseCacheHeap, 1)
-	checkRatio(b, "heap after second read of every system / after first", float64(recrawled)/float64(crawled), 1.05)
+	checkRatio(t, "heap per VM with 5,000 VMs, KiB", perVM/(1<<10), maxHeapPerVM/(1<<10))
+	checkRatio(t, "response cache after reading every system, MiB", float64(crawled-full)/(1<<20), maxResponseCacheHeap/(1<<20))
+	checkRatio(t, "heap after second read of every system / after first", float64(recrawled)/float64(crawled), 1.05)
 }
 
 // fillCache is the role that runs the cache and service without a listener. It reports its heap when empty, when
@@ -142,36 +139,37 @@ func newService(kubeconfig string, namespaces []string) (*redfish.Service, *kube
 	}), backend
 }
 
-// BenchmarkAllocations counts the allocations that a GET of a system adds to those of net/http.
-func BenchmarkAllocations(b *testing.B) {
+// TestAllocations counts the allocations that a GET of a system adds to those of net/http.
+func TestAllocations(t *testing.T) {
+	skipIfShort(t)
 	m := fleet{count: 10, namespaces: 1}
-	service, backend := newService(startCluster(b, m), m.allNamespaces())
-	ctx, stop := context.WithCancel(b.Context())
+	service, backend := newService(startCluster(t, m), m.allNamespaces())
+	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { backend.Run(ctx) })
 	defer func() { stop(); running.Wait() }()
-	harness.Eventually(b, backend.Ready)
+	harness.Eventually(t, backend.Ready)
 	for name, authorize := range map[string]func(*http.Request){
 		"Basic auth": func(r *http.Request) { r.SetBasicAuth(userAll, password) },
-		"token":      func(r *http.Request) { r.Header.Set("X-Auth-Token", createSession(b, service)) },
+		"token":      func(r *http.Request) { r.Header.Set("X-Auth-Token", createSession(t, service)) },
 	} {
 		r := httptest.NewRequestWithContext(ctx, http.MethodGet, m.systemPath(0), nil)
 		authorize(r)
 		w := &discard{header: http.Header{}}
-		allocations := testing.AllocsPerRun(1000, func() { service.ServeHTTP(w, r) })
-		require.Equal(b, http.StatusOK, w.status)
-		b.ReportMetric(allocations, "allocs/request")
-		requireCount(b, "allocations per GET of a system with "+name, 5, int(allocations))
+		checkCounts(t, func() []count {
+			allocations := testing.AllocsPerRun(1000, func() { service.ServeHTTP(w, r) })
+			require.Equal(t, http.StatusOK, w.status)
+			return []count{{"allocations per GET of a system with " + name, 5, int(allocations)}}
+		})
 	}
-	b.ReportMetric(0, "ns/op")
 }
 
 // createSession returns the token of a new session.
-func createSession(b *testing.B, service http.Handler) string {
-	b.Helper()
+func createSession(t *testing.T, service http.Handler) string {
+	t.Helper()
 	w := httptest.NewRecorder()
-	service.ServeHTTP(w, httptest.NewRequestWithContext(b.Context(), http.MethodPost, sessionsPath, strings.NewReader(loginBody)))
-	require.Equal(b, http.StatusCreated, w.Code)
+	service.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodPost, sessionsPath, strings.NewReader(loginBody)))
+	require.Equal(t, http.StatusCreated, w.Code)
 	return w.Header().Get("X-Auth-Token")
 }
 

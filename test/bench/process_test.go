@@ -38,37 +38,44 @@ func TestMain(m *testing.M) {
 	os.Exit(0)
 }
 
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("make test-limits runs this test")
+	}
+}
+
 // process is a running child.
 type process struct {
 	*harness.Process
 	stdout *bufio.Reader
 }
 
-// startRole re-executes this binary in a role. It runs until it is killed or the benchmark ends.
-func startRole(b *testing.B, name string, args ...string) *process {
-	b.Helper()
-	cmd := harness.Host(roleVariable+"="+name).Command(b.Context(), os.Args[0], args...)
+// startRole re-executes this binary in a role. It runs until it is killed or the test ends.
+func startRole(t testing.TB, name string, args ...string) *process {
+	t.Helper()
+	cmd := harness.Host(roleVariable+"="+name).Command(t.Context(), os.Args[0], args...)
 	cmd.Stderr = os.Stderr
-	return start(b, cmd)
+	return start(t, cmd)
 }
 
-func start(b *testing.B, cmd *exec.Cmd) *process {
-	b.Helper()
+func start(t testing.TB, cmd *exec.Cmd) *process {
+	t.Helper()
 	_, err := cmd.StdinPipe() // a role ends with its standard input
-	require.NoError(b, err)
+	require.NoError(t, err)
 	// Unlike cmd.StdoutPipe, this pipe can be read after the child has exited.
 	stdout, childEnd, err := os.Pipe()
-	require.NoError(b, err)
-	b.Cleanup(func() { _ = stdout.Close() })
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = stdout.Close() })
 	defer func() { _ = childEnd.Close() }()
 	cmd.Stdout = childEnd
-	return &process{harness.Start(b, cmd), bufio.NewReader(stdout)}
+	return &process{harness.Start(t, cmd), bufio.NewReader(stdout)}
 }
 
 // readReport decodes the next value that the child reports.
-func (p *process) readReport(b *testing.B, into any) {
-	b.Helper()
+func (p *process) readReport(t testing.TB, into any) {
+	t.Helper()
 	line, err := p.stdout.ReadBytes('\n')
-	require.NoError(b, err, "the process ended early")
-	require.NoError(b, json.Unmarshal(line, into))
+	require.NoError(t, err, "the process ended early")
+	require.NoError(t, json.Unmarshal(line, into))
 }

@@ -32,32 +32,32 @@ type product struct {
 }
 
 // productCommand has the same environment as the roles, so that a setting of Go's runtime applies to the baselines too.
-func productCommand(b *testing.B, args ...string) *exec.Cmd {
-	b.Helper()
-	return harness.Host().Command(b.Context(), string(harness.Product(b)), args...)
+func productCommand(t testing.TB, args ...string) *exec.Cmd {
+	t.Helper()
+	return harness.Host().Command(t.Context(), string(harness.Product(t)), args...)
 }
 
 // pollInterval is the resolution of startup times.
 const pollInterval = 5 * time.Millisecond
 
 // startProduct starts the server with these flags, and waits until its cache has synced.
-func startProduct(b *testing.B, flags ...string) *product {
-	b.Helper()
-	address := harness.FreeAddress(b)
-	metrics := harness.FreeAddress(b)
-	log, err := os.Create(filepath.Join(b.TempDir(), "log"))
-	require.NoError(b, err)
+func startProduct(t testing.TB, flags ...string) *product {
+	t.Helper()
+	address := harness.FreeAddress(t)
+	metrics := harness.FreeAddress(t)
+	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	require.NoError(t, err)
 	defer func() { _ = log.Close() }()
-	cmd := productCommand(b, append([]string{"serve", "--listen", address, "--metrics-listen", metrics}, flags...)...)
+	cmd := productCommand(t, append([]string{"serve", "--listen", address, "--metrics-listen", metrics}, flags...)...)
 	cmd.Stderr = log
 	p := &product{
-		process: start(b, cmd),
+		process: start(t, cmd),
 		address: address,
-		client:  harness.Client{URL: "https://" + address}.KeepAlive(b),
-		metrics: harness.Client{URL: "http://" + metrics}.KeepAlive(b),
+		client:  harness.Client{URL: "https://" + address}.KeepAlive(t),
+		metrics: harness.Client{URL: "http://" + metrics}.KeepAlive(t),
 	}
-	isReady := func() bool { return p.metrics.Try(b, "GET /readyz", nil).Status == http.StatusOK }
-	poll.Until(b, isReady, harness.Timeout, pollInterval, "the server did not become ready")
+	isReady := func() bool { return p.metrics.Try(t, "GET /readyz", nil).Status == http.StatusOK }
+	poll.Until(t, isReady, harness.Timeout, pollInterval, "the server did not become ready")
 	return p
 }
 

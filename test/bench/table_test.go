@@ -6,8 +6,6 @@ import (
 	"slices"
 	"testing"
 	"text/tabwriter"
-
-	"github.com/stretchr/testify/require"
 )
 
 type row struct{ quantity, value, limit string }
@@ -20,20 +18,42 @@ func record(quantity, format string, value ...any) {
 	table = append(table, row{quantity, fmt.Sprintf(format, value...), ""})
 }
 
-// checkRatio records a ratio and fails the benchmark if it exceeds limit.
-func checkRatio(b *testing.B, quantity string, ratio, limit float64) {
-	b.Helper()
+// checkRatio records a ratio, or a value in the unit that quantity names, and fails if it exceeds limit.
+func checkRatio(t testing.TB, quantity string, ratio, limit float64) {
+	t.Helper()
 	table = append(table, row{quantity, fmt.Sprintf("%.2f", ratio), fmt.Sprintf("≤ %.2f", limit)})
 	if ratio > limit {
-		b.Errorf("%s: %.2f, above %.2f", quantity, ratio, limit)
+		t.Errorf("%s: %.2f, above %.2f", quantity, ratio, limit)
 	}
 }
 
-// requireCount records a count and fails the benchmark unless it equals want.
-func requireCount(b *testing.B, quantity string, want, got int) {
-	b.Helper()
-	table = append(table, row{quantity, fmt.Sprint(got), fmt.Sprintf("= %d", want)})
-	require.Equal(b, want, got, quantity)
+// count is a measured number of events, and the number that is expected.
+type count struct {
+	quantity  string
+	want, got int
+}
+
+// maxAttempts is how often checkCounts measures.
+const maxAttempts = 5
+
+// checkCounts records counts and fails unless each is as expected. Background work and a busy machine can add to a count,
+// but never subtract from it. So it measures again while one is too high, and takes the lowest value of each.
+func checkCounts(t *testing.T, measure func() []count) {
+	t.Helper()
+	lowest := measure()
+	isTooHigh := func(c count) bool { return c.got > c.want }
+	for attempt := 1; attempt < maxAttempts && slices.ContainsFunc(lowest, isTooHigh); attempt++ {
+		t.Logf("measuring again after %+v", lowest)
+		for i, c := range measure() {
+			lowest[i].got = min(lowest[i].got, c.got)
+		}
+	}
+	for _, c := range lowest {
+		table = append(table, row{c.quantity, fmt.Sprint(c.got), fmt.Sprintf("= %d", c.want)})
+		if c.got != c.want {
+			t.Errorf("%s: %d instead of %d", c.quantity, c.got, c.want)
+		}
+	}
 }
 
 func printTable(to io.Writer) {
