@@ -260,7 +260,7 @@ type KubeVirt struct {
 	LosesBootEntries bool
 	// Member is nil unless the VM is in a control plane.
 	Member *Member
-	// Report is for the project's own clients, which have cautious defaults for a backend that leaves it zero.
+	// Report is for the project's own clients, which change nothing through a backend that leaves it zero.
 	Report risk.Report
 }
 
