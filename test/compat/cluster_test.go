@@ -90,7 +90,7 @@ func (c *cluster) readFixture(t *testing.T, name string) string {
 func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 	t.Helper()
 	var seeds []runtime.Object
-	for i := range 1000 { // raises the resourceVersion above those stored in boot overrides
+	for i := range 1200 { // raises the resourceVersion above those stored in boot overrides
 		seeds = append(seeds, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: fmt.Sprint("filler-", i)}})
 	}
 	for _, object := range objects {

@@ -17,6 +17,7 @@ func TestServerResumesFromReleasedObjects(t *testing.T) { forEachRelease(t, chec
 
 func checkServerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
+	c.serveControllerObjects(t) // for the commands
 	config := harness.File(t, r.read(t, "server.yaml"))
 	server := harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
 	client := server.KeepAlive(t)

@@ -1,0 +1,401 @@
+kubevirt-redfish:
+- {name: admin-password-file, type: string}
+- {name: admin-password-secret, type: string}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: cdi, type: string}
+- {name: config, type: string}
+- {name: context, type: string}
+- {name: fault, type: stringArray}
+- {name: gates, type: stringToString, default: '[]'}
+- {name: kubeconfig, type: string}
+- {name: kubeconfig-out, type: string}
+- {name: kubevirt, type: string}
+- {name: listen, type: string}
+- {name: metrics-listen, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: simulate, type: string, implied: sample}
+kubevirt-redfish abort:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish adopt:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: dry-run, type: bool}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: timeout, type: duration, default: 2m0s}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish boot:
+- {name: accept-risk, type: stringSlice}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: disk-first, type: bool}
+- {name: dry-run, type: bool}
+- {name: insecure, type: bool}
+- {name: iso, type: string}
+- {name: iso-insecure, type: bool}
+- {name: iso-password-file, type: string}
+- {name: iso-username, type: string}
+- {name: kubeconfig, type: string}
+- {name: member, type: stringSlice}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: password-file, type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration, default: 30m0s}
+- {name: token-file, type: string}
+- {name: uploadproxy-ca-file, type: string}
+- {name: uploadproxy-url, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish check-drain:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish config: []
+kubevirt-redfish config check: []
+kubevirt-redfish connect:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: target-kubeconfig, type: string}
+- {name: target-server, type: string}
+- {name: timeout, type: duration, default: 1m0s}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish console:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: password-file, type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration}
+- {name: token-file, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish controller:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: leader-elect, type: bool, default: 'true'}
+- {name: listen, type: string, default: ':9443'}
+- {name: metrics-listen, type: string, default: ':8080'}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: namespaces, type: strings}
+- {name: server-role, type: string}
+- {name: tls-cipher-suites, type: stringSlice}
+- {name: tls-min-version, type: string, default: '1.2'}
+kubevirt-redfish doctor:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: report, type: string}
+- {name: strict, type: bool}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish eject:
+- {name: accept-risk, type: stringSlice}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: clear-override, type: bool}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: member, type: stringSlice}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: password-file, type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration, default: 10m0s}
+- {name: token-file, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish fsync-probe:
+- {name: block-size, type: int64, default: '2300'}
+- {name: dir, type: string, default: .}
+- {name: duration, type: duration, default: 1m0s}
+- {name: repeat, type: bool}
+- {name: result-file, type: string}
+- {name: size, type: quantity, default: 22Mi}
+kubevirt-redfish generate-password: []
+kubevirt-redfish hash-password: []
+kubevirt-redfish import:
+- {name: message-to, type: string}
+- {name: to, type: string}
+kubevirt-redfish lint:
+- {name: accept, type: stringSlice}
+- {name: all-namespaces, shorthand: A, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: boot-mode, type: string}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: selector, shorthand: l, type: string}
+- {name: strict, type: bool}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish list:
+- {name: all-namespaces, shorthand: A, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: password-file, type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration}
+- {name: token-file, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish maintain:
+- {name: allow-downtime, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: check-timeout, type: duration}
+- {name: context, type: string}
+- {name: drain-timeout, type: duration}
+- {name: dry-run, type: bool}
+- {name: follow, shorthand: f, type: bool}
+- {name: hold, type: string, default: release}
+- {name: hold-timeout, type: duration}
+- {name: kubeconfig, type: string}
+- {name: name, type: string}
+- {name: on-failure, type: string, default: stop}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: rebalance, type: bool}
+- {name: return-timeout, type: duration}
+- {name: selector, shorthand: l, type: string}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish override:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: control-plane, type: stringSlice}
+- {name: for, type: duration, default: 1h0m0s}
+- {name: kubeconfig, type: string}
+- {name: reason, type: string}
+- {name: remove, type: bool}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish power:
+- {name: accept-risk, type: stringSlice}
+- {name: all, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: force, type: bool}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: member, type: stringSlice}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: password-file, type: string}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration, default: 10m0s}
+- {name: token-file, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish preflight:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: etcd-members, type: int, default: '3'}
+- {name: etcd-storage-class, type: string}
+- {name: filename, shorthand: f, type: stringArray}
+- {name: iso, type: string}
+- {name: iso-max-size, type: quantity, default: 100Gi}
+- {name: kubeconfig, type: string}
+- {name: latency-clusters, type: int, default: '1'}
+- {name: latency-image, type: string}
+- {name: latency-parallel, type: int}
+- {name: latency-timeout, type: duration, default: 5m0s}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: rehearsal-timeout, type: duration, default: 5m0s}
+- {name: rehearse, type: bool}
+- {name: server-namespace, type: string}
+- {name: strict, type: bool}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish release:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish replace:
+- {name: accept-risk, type: stringSlice}
+- {name: again, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: dry-run, type: bool}
+- {name: insecure, type: bool}
+- {name: iso, type: string}
+- {name: iso-insecure, type: bool}
+- {name: iso-password-file, type: string}
+- {name: iso-username, type: string}
+- {name: kubeconfig, type: string}
+- {name: left-etcd, type: bool}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: password-file, type: string}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration, default: 2h0m0s}
+- {name: token-file, type: string}
+- {name: uploadproxy-ca-file, type: string}
+- {name: uploadproxy-url, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+- {name: 'yes', type: bool}
+kubevirt-redfish rolling-restart:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: member, type: stringSlice}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: timeout, type: duration, default: 1h0m0s}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish serve:
+- {name: admin-password-file, type: string}
+- {name: admin-password-secret, type: string}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: cdi, type: string}
+- {name: config, type: string}
+- {name: context, type: string}
+- {name: fault, type: stringArray}
+- {name: gates, type: stringToString, default: '[]'}
+- {name: kubeconfig, type: string}
+- {name: kubeconfig-out, type: string}
+- {name: kubevirt, type: string}
+- {name: listen, type: string}
+- {name: metrics-listen, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: simulate, type: string, implied: sample}
+kubevirt-redfish simulate:
+- {name: cdi, type: string}
+- {name: fault, type: stringArray}
+- {name: fleet, type: string}
+- {name: gates, type: stringToString, default: '[]'}
+- {name: kubeconfig-out, type: string}
+- {name: kubevirt, type: string}
+- {name: listen, type: string, default: '127.0.0.1:6443'}
+- {name: tls-ca, type: string}
+- {name: tls-cert, type: string}
+- {name: tls-key, type: string}
+- {name: token-file, type: string}
+- {name: vms, type: int}
+kubevirt-redfish snippets:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: context, type: string}
+- {name: dir, type: string}
+- {name: image-set, type: string}
+- {name: infraenv, type: string}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: member, type: stringSlice}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: password-file, type: string}
+- {name: pull-secret, type: string}
+- {name: reinstall, type: bool}
+- {name: secrets-only, type: bool}
+- {name: selector, shorthand: l, type: string}
+- {name: server-namespace, type: string}
+- {name: ssh-key, type: string}
+- {name: target-namespace, type: string}
+- {name: timeout, type: duration}
+- {name: username, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish status:
+- {name: all-namespaces, shorthand: A, type: bool}
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: context, type: string}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: output, shorthand: o, type: string, default: text}
+- {name: timeout, type: duration}
+- {name: verbose, shorthand: v, type: bool}
+- {name: watch, shorthand: w, type: bool}
+kubevirt-redfish ui:
+- {name: as, type: string}
+- {name: as-group, type: stringArray}
+- {name: bmc-url, type: string}
+- {name: ca-file, type: string}
+- {name: client-cert, type: string}
+- {name: client-key, type: string}
+- {name: context, type: string}
+- {name: insecure, type: bool}
+- {name: kubeconfig, type: string}
+- {name: namespace, shorthand: 'n', type: string}
+- {name: no-browser, type: bool}
+- {name: password-file, type: string}
+- {name: port, type: uint16}
+- {name: server-namespace, type: string}
+- {name: timeout, type: duration}
+- {name: token-file, type: string}
+- {name: username, shorthand: u, type: string}
+- {name: verbose, shorthand: v, type: bool}
+kubevirt-redfish version:
+- {name: output, shorthand: o, type: string, default: text}

@@ -1,0 +1,11 @@
+/apis/kubevirt.io/v1/namespaces/blocked/virtualmachineinstances/edge-0: 760c4ed7-d3e3-4edd-a856-87c378118b3a
+/apis/kubevirt.io/v1/namespaces/blocked/virtualmachineinstances/edge-1: 8e3c4f3a-4e16-4ebb-b637-dbd704b95447
+/apis/kubevirt.io/v1/namespaces/blocked/virtualmachineinstances/edge-2: 1f57c23d-9c38-4406-b47d-122588dcc839
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-0: f94276a3-1282-4911-bec7-7ceb4815dd66
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-1: a5d62274-645d-45df-813c-51da36730904
+/apis/kubevirt.io/v1/namespaces/cp/virtualmachineinstances/prod-2: acf2489b-306a-4eb8-8852-560b0af11900
+/apis/kubevirt.io/v1/namespaces/outvoted/virtualmachineinstances/solo-0: 893a65a3-47d2-48a3-8575-185091cee247
+/apis/kubevirt.io/v1/namespaces/reduced/virtualmachineinstances/edge-0: 3d6cc4fa-13cf-41da-941f-9c6dd21cd191
+/apis/kubevirt.io/v1/namespaces/shrinking/virtualmachineinstances/edge-0: 0a451ec4-a585-4bdc-88ff-ecc0cdee86e3
+/apis/kubevirt.io/v1/namespaces/shrinking/virtualmachineinstances/edge-1: 9c6c05dd-e132-4126-8372-7f1eb0c8a6b1
+/apis/kubevirt.io/v1/namespaces/shrinking/virtualmachineinstances/edge-2: 837a13b4-da19-4ece-806d-50b58a264ff4
