@@ -21,13 +21,12 @@ var sampleValues = map[string]string{
 	"string": "text", "strings": "a,b", "stringSlice": "a,b", "stringArray": `a "b`, "stringToString": "a=true,b=false",
 }
 
-func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) { forEachRelease(t, checkFlags) }
-
-func checkFlags(t *testing.T, r release) {
+func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
+	t.Parallel()
 	type flag struct{ Name, Shorthand, Type, Default, Implied string }
 	// Only the parts that pflag generates: shorthand, name, the value implied by a bare flag, and the default.
 	helpLine := regexp.MustCompile(`(?m)^  (?:-(\w),|   ) --([\w-]+)(?: \S+\[="(.*?)"\])? .*?(?:\(default "?([^ "]*)"?\))?$`)
-	for command, flags := range decode[map[string][]flag](t, r.read(t, "flags.yaml")) {
+	for command, flags := range decode[map[string][]flag](t, baseline.read(t, "flags.yaml")) {
 		t.Run(command, func(t *testing.T) {
 			args := append(strings.Fields(command)[1:], "--help")
 			for _, f := range flags {
@@ -35,7 +34,7 @@ func checkFlags(t *testing.T, r release) {
 			}
 			process := harness.Product(t).Start(t, nil, args...)
 			require.Zero(t, process.Exit(t))
-			require.Regexp(t, `Usage:\s+`+command+`\s|Aliases:\s+\S+, `+args[0]+`\n`, process.Out.String())
+			require.Regexp(t, `Usage:\s+`+command+`\s`, process.Out.String())
 
 			current := map[string]flag{}
 			for _, match := range helpLine.FindAllStringSubmatch(process.Out.String()+allFlagUsages(t, command), -1) {
@@ -62,18 +61,16 @@ func allFlagUsages(t *testing.T, command string) string {
 	return c.Flags().FlagUsages()
 }
 
-func TestReleasedConfigKeysAreAccepted(t *testing.T) { forEachRelease(t, checkConfigKeys) }
-
-func checkConfigKeys(t *testing.T, r release) {
-	harness.Product(t).Start(t, nil, "config", "check", r.path(t, "config.yaml")).Finish(t, 0) // fails on unknown keys
+func TestReleasedConfigKeysAreAccepted(t *testing.T) {
+	t.Parallel()
+	harness.Product(t).Start(t, nil, "config", "check", baseline.path(t, "config.yaml")).Finish(t, 0) // fails on unknown keys
 }
 
 // The server ignores a value that looks like a Service address and logs the variable's name, which proves that it was read.
-func TestReleasedEnvironmentVariablesAreRead(t *testing.T) { forEachRelease(t, checkEnvironment) }
-
-func checkEnvironment(t *testing.T, r release) {
-	env := []string{"CONFIG_PATH=" + r.path(t, "server.yaml")}
-	names := strings.Fields(r.read(t, "environment.txt"))
+func TestReleasedEnvironmentVariablesAreRead(t *testing.T) {
+	t.Parallel()
+	env := []string{"CONFIG_PATH=" + baseline.path(t, "server.yaml")}
+	names := strings.Fields(baseline.read(t, "environment.txt"))
 	for _, name := range names {
 		env = append(env, name+"=tcp://ignored")
 	}

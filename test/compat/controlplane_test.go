@@ -23,17 +23,13 @@ import (
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
 
-// changedDefaults are deliberate. They affect only new objects, because the API server stores a default with the object.
-var changedDefaults = map[string]any{"v1alpha1.spec.health.installTimeout": "3h"}
-
-func TestReleasedCRDFieldsAreUnchanged(t *testing.T) { forEachRelease(t, checkCRDFields) }
-
-func checkCRDFields(t *testing.T, r release) {
+func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
+	t.Parallel()
 	type crd struct {
 		Spec   any
 		Fields map[string]map[string]any
 	}
-	for file, released := range decode[map[string]crd](t, r.read(t, "crds.yaml")) {
+	for file, released := range decode[map[string]crd](t, baseline.read(t, "crds.yaml")) {
 		data, err := os.ReadFile(filepath.Join("../../manifests/base/crd", file))
 		require.NoError(t, err)
 		spec := decode[map[string]any](t, string(data))["spec"].(map[string]any)
@@ -50,9 +46,6 @@ func checkCRDFields(t *testing.T, r release) {
 			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
 				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)
 				got["enum"] = want["enum"]
-			}
-			if value, changed := changedDefaults[path]; changed {
-				want["default"] = value
 			}
 			require.Equal(t, want, got, "%s: %s", file, path)
 		}
@@ -117,7 +110,7 @@ func checkCustomResources(t *testing.T, r release) {
 func requireNoRollout(t *testing.T, plane *v1alpha1.VirtualizedControlPlane, objects []*unstructured.Unstructured) {
 	t.Helper()
 	for i := range int(plane.Spec.Replicas) {
-		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Abilities{}) //nolint:staticcheck // the released name
+		desired, err := vmpolicy.Machine(plane, i, vmpolicy.Capabilities{})
 		require.NoError(t, err)
 		if i < len(plane.Status.Members) && plane.Status.Members[i].Phase == v1alpha1.MemberMissing {
 			continue // the release has not created its VM
@@ -164,15 +157,21 @@ func checkControllerResumes(t *testing.T, r release) {
 	waitForReconciles(t, c, controller.Metrics)
 	require.Equal(t, nodesBefore, c.snapshot(t, nodes), "the cordon must survive an upgrade")
 
+	runScenarios(t, c, harness.Client{}, "controller-scenarios.yaml")
+	require.Equal(t, membersBefore, c.snapshot(t, atRest), "members, disks and BMC passwords must survive an upgrade")
+}
+
+func TestReleasedControllerMetricsAreServed(t *testing.T) {
+	t.Parallel()
+	c := restoreCluster(t, baseline)
+	c.serveControllerObjects(t)
+	controller := startController(t, c)
+
 	// The guard's metric appears with the first eviction.
 	pods := decode[corev1.PodList](t, c.api.Do(t, "GET /api/v1/namespaces/cp/pods", nil).Text)
 	review := map[string]any{"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": map[string]any{"namespace": "cp", "name": pods.Items[0].Name}}
 	require.Equal(t, http.StatusOK, controller.Do(t, "POST /", review).Status)
-	t.Run("metrics", func(t *testing.T) { requireMetrics(t, controller.Metrics, r.read(t, "metrics-controller.txt")) })
-
-	// The scenarios come after the metrics, because they may end the maintenance that some metrics describe.
-	runScenarios(t, c, harness.Client{}, "controller-scenarios.yaml")
-	require.Equal(t, membersBefore, c.snapshot(t, atRest), "members, disks and BMC passwords must survive an upgrade")
+	requireMetrics(t, controller.Metrics, baseline.read(t, "metrics-controller.txt"))
 }
 
 // snapshot returns the parts of the objects' live versions that the product writes, by path.

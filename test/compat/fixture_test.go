@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -32,13 +31,15 @@ var (
 // release is the name of a directory in testdata: the commit that the fixtures in it describe.
 type release string
 
-// forEachRelease runs check as a parallel subtest for each release.
+// baseline is the only release that has fixtures of its interfaces.
+const baseline release = harness.Baseline
+
+// forEachRelease runs check as a parallel subtest for each release, because what any of them has stored must open.
 func forEachRelease(t *testing.T, check func(*testing.T, release)) {
 	t.Helper()
 	t.Parallel()
 	entries, err := os.ReadDir("testdata")
 	require.NoError(t, err)
-	entries = slices.DeleteFunc(entries, func(entry os.DirEntry) bool { return !entry.IsDir() })
 	require.NotEmpty(t, entries)
 	for _, entry := range entries {
 		t.Run(entry.Name(), func(t *testing.T) {

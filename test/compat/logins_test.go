@@ -24,14 +24,13 @@ const (
 )
 
 func TestReleasedAndNewReplicasShareLogins(t *testing.T) {
-	tier.Full(t, "builds each release from the Git history")
-	forEachRelease(t, func(t *testing.T, r release) {
-		_, program := harness.Release(t, string(r))
-		u := startRollingUpdate(t, program, "--namespace", "cp1")
-		u.logInEverywhere("admin", "admin-password")
-		u.checkCreatedAccounts()
-		u.checkMember()
-	})
+	tier.Full(t, "builds the baseline from the Git history")
+	t.Parallel()
+	_, program := harness.Release(t, harness.Baseline)
+	u := startRollingUpdate(t, program, "--namespace", "cp1")
+	u.logInEverywhere("admin", "admin-password")
+	u.checkCreatedAccounts()
+	u.checkMember()
 }
 
 func (u *rollingUpdate) checkCreatedAccounts() {
@@ -43,7 +42,7 @@ func (u *rollingUpdate) checkCreatedAccounts() {
 	create(current, "fence", generated)
 	sessions := u.logInEverywhere("fence", generated)
 
-	create(released, "old", "chosen-password") // rewrites all accounts, without their digests
+	create(released, "old", "chosen-password") // rewrites all accounts
 	u.logInEverywhere("old", "chosen-password")
 	u.requireStatus(http.StatusOK, append(sessions, harness.Basic("fence", generated))...)
 
@@ -55,7 +54,7 @@ func (u *rollingUpdate) checkCreatedAccounts() {
 	u.requireStatus(http.StatusUnauthorized, append(sessions, harness.Basic("rotated", generated))...)
 }
 
-// checkMember writes a member's entry as a released controller does, and then as the new one does.
+// checkMember writes a member's entry as controllers up to 52769e8 have stored it, and then with its digest.
 func (u *rollingUpdate) checkMember() {
 	password := rand.Text()
 	hash, err := auth.HashPassword(password)

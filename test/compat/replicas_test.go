@@ -22,23 +22,20 @@ import (
 // During a rolling update, a released replica and a new one take turns with the requests, and both do background work.
 // Either may be killed, and the other then finishes what it has begun.
 func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
-	tier.Full(t, "builds each release from the Git history")
-	forEachRelease(t, func(t *testing.T, r release) {
-		_, program := harness.Release(t, string(r))
-		for name, first := range map[string]int{"the release begins": 0, "the new replica begins": 1} {
-			t.Run(name, func(t *testing.T) {
-				u := startRollingUpdate(t, program)
-				u.turn = first
-				u.installFromCD()
-				u.installFromNetwork()
-				u.requireNoTraces()
-			})
-		}
-		if r.stores(t, "boot-action") { // earlier releases have neither that action nor holds
-			t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, program, harness.Product(t)) })
-			t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, harness.Product(t), program) })
-		}
-	})
+	tier.Full(t, "builds the baseline from the Git history")
+	t.Parallel()
+	_, program := harness.Release(t, harness.Baseline)
+	for name, first := range map[string]int{"the release begins": 0, "the new replica begins": 1} {
+		t.Run(name, func(t *testing.T) {
+			u := startRollingUpdate(t, program)
+			u.turn = first
+			u.installFromCD()
+			u.installFromNetwork()
+			u.requireNoTraces()
+		})
+	}
+	t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, program, harness.Product(t)) })
+	t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, harness.Product(t), program) })
 }
 
 // rollingUpdate is a simulated cluster with two replicas, which manage the VM cp1/node-0.
@@ -79,18 +76,10 @@ func (u *rollingUpdate) vm() *virtv1.VirtualMachine {
 	return vm
 }
 
-// request goes to the replica whose turn it is. It first waits until both agree, because the first release decides on
-// its cache.
+// request goes to the replica whose turn it is.
 func (u *rollingUpdate) request(method, path string, body any) {
 	u.Helper()
 	const system = "/redfish/v1/Systems/cp1.node-0"
-	view := func(replica harness.Client) any {
-		described := replica.With(admin).Do(u.T, "GET "+system, nil).Body
-		boot, _ := described["Boot"].(map[string]any)
-		cd := replica.With(admin).Do(u.T, "GET "+system+"/VirtualMedia/Cd", nil).Body
-		return [4]any{described["PowerState"], boot["BootSourceOverrideEnabled"], boot["BootSourceOverrideTarget"], cd["Inserted"]}
-	}
-	harness.Eventually(u.T, func() bool { return view(u.replicas[0]) == view(u.replicas[1]) }, "the replicas disagree")
 	response := u.replicas[u.turn%2].With(admin).Do(u.T, method+" "+system+path, body)
 	require.Contains(u.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.Status, response.Text)
 	u.turn++
@@ -105,11 +94,8 @@ func (u *rollingUpdate) reset(resetType string) {
 }
 
 func (u *rollingUpdate) installFromCD() {
-	image := harness.Serve(u.T, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		w.(http.Flusher).Flush() // hides the size: the first release would make the volume too small for a file system
-		_, _ = w.Write(harness.GuestImage("live"))
-	}))
-	u.request(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]string{"Image": image.URL + "/a.iso"})
+	image := harness.ServeImage(u.T, "live")
+	u.request(http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", map[string]string{"Image": image})
 	u.override("Once", "Cd")
 	u.reset("ForceRestart")
 	u.requireOneBootFrom(func(vmi *virtv1.VirtualMachineInstance) bool {

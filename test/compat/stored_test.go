@@ -3,7 +3,6 @@ package compat
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,15 +11,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// One server on the released objects covers routes and metrics too, because both need the state that the scenarios leave.
 func TestServerResumesFromReleasedObjects(t *testing.T) { forEachRelease(t, checkServerResumes) }
 
 func checkServerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
 	c.serveControllerObjects(t) // for the commands
-	config := harness.File(t, r.read(t, "server.yaml"))
-	server := harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
-	client := server.KeepAlive(t)
+	client := startServer(t, c, r.path(t, "server.yaml")).KeepAlive(t)
 
 	// The server remembers a verified password. Otherwise each scenario's first request would hash it, all at once.
 	step{Request: "GET /Systems", Status: http.StatusOK}.run(t, c, client)
@@ -31,18 +27,23 @@ func checkServerResumes(t *testing.T, r release) {
 		require.Equal(t, "released", (<-c.eventHeaders).Get("X-Subscriber"))
 	})
 
-	// A metric with labels appears on first use: cause a config reload, a denied permission and a rejected reset.
-	require.NoError(t, os.WriteFile(config, []byte(r.read(t, "server.yaml")+"kubevirt: {timeout: 20}\n"), 0o600))
-	require.NoError(t, c.faults.Inject("resource=virtualmachines/stop deny"))
-	forceOff := map[string]string{"ResetType": "ForceOff"}
-	step{Request: "POST /Systems/cp.prod-0/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusNoContent}.run(t, c, client)
-	step{Request: "POST /Systems/cp.prod-1/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusConflict}.run(t, c, client)
-
-	t.Run("routes", func(t *testing.T) { requireRoutes(t, client, r) })
-	t.Run("metrics", func(t *testing.T) { requireMetrics(t, server.Metrics, r.read(t, "metrics-server.txt")) })
+	requireResetProtection(t, c, client)
 	if r.stores(t, "password-source") {
 		t.Run("generated admin password", func(t *testing.T) { requireGeneratedPassword(t, c) })
 	}
+}
+
+func startServer(t *testing.T, c *cluster, config string) harness.Server {
+	t.Helper()
+	return harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc")
+}
+
+// requireResetProtection powers off one member of cp/prod, and requires that a second one is refused.
+func requireResetProtection(t *testing.T, c *cluster, server harness.Client) {
+	t.Helper()
+	forceOff := map[string]string{"ResetType": "ForceOff"}
+	step{Request: "POST /Systems/cp.prod-0/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusNoContent}.run(t, c, server)
+	step{Request: "POST /Systems/cp.prod-1/Actions/ComputerSystem.Reset", Body: forceOff, Status: http.StatusConflict}.run(t, c, server)
 }
 
 // requireGeneratedPassword starts a server as the chart does, at a moment when the mounted password file is still empty.

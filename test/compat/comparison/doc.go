@@ -1,6 +1,6 @@
-// Package comparison sends seeded sequences of standard Redfish requests to a release and to this build, each on a simulator
-// of its own. What the release accepts must be accepted, and must lead to the same power, boot and media state. The tests
-// build the releases from the Git history, so they do not run with -short. Start with comparison_test.go.
+// Package comparison sends seeded sequences of standard Redfish requests to the last release and to this build, each on a
+// simulator of its own. What the release accepts must be accepted, and must lead to the same power, boot and media state. The
+// tests build the release from the Git history, so they do not run with -short. Start with comparison_test.go.
 //
 // These rules keep the two sides in step, whatever the machine's speed:
 //

@@ -85,6 +85,9 @@ func unlinkBinary(path string) (_ string, err error) {
 	return descriptor, os.RemoveAll(binaryDir)
 }
 
+// Baseline is the last release. Its interfaces must keep working, and its replicas must run beside new ones.
+const Baseline = "81e7ac00"
+
 // Release extracts a commit from the Git history and builds its program.
 func Release(t testing.TB, commit string) (source string, program Program) {
 	t.Helper()

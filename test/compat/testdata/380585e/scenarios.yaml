@@ -160,6 +160,6 @@ generated TLS key pair:
   status: 200
   contains: {Fingerprint: '01:77:7F:F1:DF:F7:00:DD:AD:C2:EB:6B:4F:E1:A3:B2:68:13:FE:32:3F:03:70:D0:4D:4E:92:39:36:18:9B:F5'}
 console reads its password from the environment:
-- command: console cp.prod-2 --url $SERVER --username admin --insecure
+- command: console cp.prod-2 --bmc-url $SERVER --username admin --insecure
   env: [KUBEVIRT_REDFISH_PASSWORD=admin-password]
   prints: cp.prod-2

@@ -1,2 +1,0 @@
-# This release has no chart.
-{}
