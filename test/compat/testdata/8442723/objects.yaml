@@ -572,3 +572,59 @@
     - kubevirt-redfish.io/cleanup
   spec: {hostSelector: {matchLabels: {spare: 'true'}}, order: FewestMembers, hold: {until: Rebooted}, timeouts: {hold: 4h, check: 2h, drain: 30m, return: 1h}, onFailure: Stop}
   status: {observedGeneration: 1, phase: Running, progress: 0/1, message: spare is drained and held until it has rebooted, hosts: [{name: spare, step: Holding, since: '2026-12-25T13:01:08.969654Z', bootID: '1'}]}
+- apiVersion: kubevirt.io/v1
+  kind: VirtualMachine
+  metadata:
+    name: solo-0
+    namespace: unconnected
+    uid: ed933885-cf30-4ba9-a676-5fb4ed207a88
+    labels: {app.kubernetes.io/managed-by: kubevirt-redfish, redfish-enabled: 'true', vcp-cluster: solo}
+    annotations:
+      kubevirt-redfish.io/applied: '{"v":1,"machine":{"metadata":{"labels":{"app.kubernetes.io/managed-by":"kubevirt-redfish","redfish-enabled":"true","vcp-cluster":"solo"}},"spec":{"template":{"metadata":{"labels":{"vcp-cluster":"solo"},"annotations":{"kubevirt-redfish.io/revision":"r400e3c31fc79"}},"spec":{"domain":{"resources":{},"cpu":{"cores":8,"sockets":1,"threads":1},"memory":{"guest":"16Gi"},"firmware":{"uuid":"bf485327-2f48-5977-bc99-29e4fc1163bc","serial":"bf485327-2f48-5977-bc99-29e4fc1163bc"},"devices":{"disks":[{"name":"root","disk":{"bus":"virtio"},"serial":"root"}],"interfaces":[{"name":"default","masquerade":{},"macAddress":"02:3b:2e:5e:46:eb"}]}},"affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"labelSelector":{"matchLabels":{"kubevirt.io":"virt-launcher","vcp-cluster":"solo"}},"topologyKey":"kubernetes.io/hostname"}]}},"evictionStrategy":"None","terminationGracePeriodSeconds":300,"volumes":[{"name":"root","dataVolume":{"name":"solo-0-root"}}],"readinessProbe":{"guestAgentPing":{},"initialDelaySeconds":120,"timeoutSeconds":10,"periodSeconds":20,"successThreshold":3,"failureThreshold":3},"networks":[{"name":"default","pod":{}}],"architecture":"amd64"}}}},"firmware":"UEFI"}'
+      kubevirt-redfish.io/target-health: '{"v":1,"problem":"the target''s Secret target cannot be read (NotFound)","since":"2026-12-25T13:01:14Z"}'
+      kubevirt.io/latest-observed-api-version: v1
+      kubevirt.io/storage-observed-api-version: v1
+    ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, blockOwnerDeletion: true, controller: true, kind: VirtualizedControlPlane, name: solo, uid: 0b7555ce-1973-4efd-979f-7edc343e88d7}]
+  spec: {runStrategy: Halted, template: {metadata: {annotations: {kubevirt-redfish.io/revision: r400e3c31fc79}, labels: {vcp-cluster: solo}}, spec: {affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {kubevirt.io: virt-launcher, vcp-cluster: solo}}, topologyKey: kubernetes.io/hostname}]}}, architecture: amd64, domain: {cpu: {cores: 8, sockets: 1, threads: 1}, devices: {disks: [{bootOrder: 1, disk: {bus: virtio}, name: root, serial: root}, {bootOrder: 2, cdrom: {bus: sata}, name: kubevirt-redfish-cd}], interfaces: [{macAddress: '02:3b:2e:5e:46:eb', masquerade: {}, name: default}]}, firmware: {bootloader: {efi: {persistent: true, secureBoot: false}}, serial: bf485327-2f48-5977-bc99-29e4fc1163bc, uuid: bf485327-2f48-5977-bc99-29e4fc1163bc}, machine: {type: q35}, memory: {guest: 16Gi}, resources: {}}, evictionStrategy: None, networks: [{name: default, pod: {}}], readinessProbe: {failureThreshold: 3, guestAgentPing: {}, initialDelaySeconds: 120, periodSeconds: 20, successThreshold: 3, timeoutSeconds: 10}, terminationGracePeriodSeconds: 300, volumes: [{dataVolume: {name: solo-0-root}, name: root}]}}}
+- apiVersion: cdi.kubevirt.io/v1beta1
+  kind: DataVolume
+  metadata:
+    name: solo-0-root
+    namespace: unconnected
+    uid: ee5c79ae-cb10-4979-b050-2edb0ca53a7d
+    labels: {app.kubernetes.io/managed-by: kubevirt-redfish, kubevirt-redfish.io/member: solo-0, vcp-cluster: solo}
+  spec: {source: {blank: {}}, storage: {resources: {requests: {storage: 120Gi}}}}
+  status: {phase: Succeeded}
+- apiVersion: v1
+  kind: Secret
+  metadata:
+    name: solo-0-bmc
+    namespace: unconnected
+    uid: cb09a1be-ae08-407e-bc90-f649d65c9bb9
+    labels: {app.kubernetes.io/managed-by: kubevirt-redfish, kubevirt-redfish.io/bmc-credentials: 'true', vcp-cluster: solo}
+    ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, blockOwnerDeletion: true, controller: true, kind: VirtualizedControlPlane, name: solo, uid: 0b7555ce-1973-4efd-979f-7edc343e88d7}]
+  stringData:
+    password: 5W5MLGHKSJUFZYR6TRJ4S5RXXX
+    username: solo-0-ny2ql
+  immutable: true
+  type: kubernetes.io/basic-auth
+- apiVersion: policy/v1
+  kind: PodDisruptionBudget
+  metadata:
+    name: solo
+    namespace: unconnected
+    uid: 07c8f959-ce24-416e-a422-820ba1806ca8
+    labels: {app.kubernetes.io/managed-by: kubevirt-redfish, vcp-cluster: solo}
+    ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, controller: true, kind: VirtualizedControlPlane, name: solo, uid: 0b7555ce-1973-4efd-979f-7edc343e88d7}]
+  spec: {minAvailable: 1, selector: {matchLabels: {kubevirt.io: virt-launcher, vcp-cluster: solo}}, unhealthyPodEvictionPolicy: IfHealthyBudget}
+- apiVersion: kubevirt-redfish.io/v1alpha1
+  kind: VirtualizedControlPlane
+  metadata:
+    name: solo
+    namespace: unconnected
+    uid: 0b7555ce-1973-4efd-979f-7edc343e88d7
+    generation: 1
+    creationTimestamp: '2026-12-25T13:01:13Z'
+    finalizers: [kubevirt-redfish.io/cleanup]
+  spec: {architecture: amd64, bmc: {labels: {redfish-enabled: 'true'}, resetProtection: Warn, url: 'https://bmc.apps.hosting.example.com'}, cpu: 8, deletionPolicy: Retain, firmware: UEFI, health: {installTimeout: 1h, stabilization: 1m, startTimeout: 10m, target: {interval: 10s, secretName: target}}, memory: 16Gi, networks: [{name: default}], placement: {antiAffinity: Required, topologyKey: kubernetes.io/hostname}, replicas: 1, rootDisk: {size: 120Gi}, terminationGracePeriodSeconds: 300}
+  status: {conditions: [{lastTransitionTime: '2026-12-25T13:01:15Z', message: '', observedGeneration: 1, reason: Provisioned, status: 'True', type: Provisioned}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: solo-0 does not run, observedGeneration: 1, reason: NotRunning, status: 'False', type: Placed}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: member solo-0 of solo is off, observedGeneration: 1, reason: AwaitingInstaller, status: 'True', type: Installing}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: 0 of 1 members are healthy, observedGeneration: 1, reason: NotInstalled, status: 'False', type: Available}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: '', observedGeneration: 1, reason: AsExpected, status: 'False', type: Degraded}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: '', observedGeneration: 1, reason: UpToDate, status: 'False', type: Progressing}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: '', observedGeneration: 1, reason: NoFindings, status: 'True', type: Compliant}, {lastTransitionTime: '2026-12-25T13:01:14Z', message: "hosts (Failed): 0 of 1 members find a domain of kubernetes.io/hostname. With its launcher a member requests 805m CPU and 16.35Gi of memory: host-0 lacks cpu (0 free, 805m needed), devices.kubevirt.io/kvm (0 free, 1 needed), memory (0 free, 16.35Gi needed), pods (0 free, 1 needed); host-1 lacks cpu (0 free, 805m needed), devices.kubevirt.io/kvm (0 free, 1 needed), memory (0 free, 16.35Gi needed), pods (0 free, 1 needed); host-2 lacks cpu (0 free, 805m needed), devices.kubevirt.io/kvm (0 free, 1 needed), memory (0 free, 16.35Gi needed), pods (0 free, 1 needed); spare lacks cpu (0 free, 805m needed), devices.kubevirt.io/kvm (0 free, 1 needed), memory (0 free, 16.35Gi needed), pods (0 free, 1 needed). Fix: add a host or make room on one, or change spec.cpu, spec.memory or spec.placement.\nnetwork (Warning): Members are only on the pod network, behind masquerade: all guests have the same address, and no segment for VIPs. Fix: add a network with a networkAttachmentDefinition to spec.networks, as the first.", observedGeneration: 1, reason: Failed, status: 'False', type: PreflightPassed}], disruptionsAllowed: 0, healthyMembers: 0, members: [{bmcAddress: 'redfish-virtualmedia+https://bmc.apps.hosting.example.com/redfish/v1/Systems/unconnected.solo-0', bmcSecretName: solo-0-bmc, macAddress: '02:3b:2e:5e:46:eb', name: solo-0, phase: 'Off'}], observedGeneration: 1}
