@@ -36,8 +36,16 @@ func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T
 
 // That release names a network as the spec does. Harvester admits one without a namespace if "default" has one of that name.
 func TestUpgradeOnHarvesterRestartsNoMember_cec4f179(t *testing.T) {
+	upgradeOnHarvester(t, "cec4f179")
+}
+
+func TestUpgradeOnHarvesterRestartsNoMember_81e7ac00(t *testing.T) {
+	upgradeOnHarvester(t, "81e7ac00")
+}
+
+func upgradeOnHarvester(t *testing.T, commit string) {
 	e := newEnv(t)
-	source, program := harness.Release(t, "cec4f179")
+	source, program := harness.Release(t, commit)
 	t.Cleanup(func() { installed.Delete(e.lab) }) // a failure may leave the release installed
 	platform.Named("harvester").Apply(t, e.client, e.namespace)
 	namesake := e.create(`{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {namespace: default, name: machines}}`)

@@ -120,6 +120,10 @@ func TestMembersSurviveUpgradeUninstallAndReinstall_a2c89964(t *testing.T) {
 	upgradeUninstallAndReinstall(t, "a2c89964", "Namespace", "VirtualizedControlPlane")
 }
 
+func TestMembersSurviveUpgradeUninstallAndReinstall_81e7ac00(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "81e7ac00", "Namespace", "VirtualizedControlPlane")
+}
+
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
 func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
 	e := newEnv(t)

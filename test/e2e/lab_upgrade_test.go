@@ -52,7 +52,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 
 // These releases confine the server already, and their server has generated the admin password.
 func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
-	for _, commit := range []string{"52769e8", "cec4f179", "a2c89964"} {
+	for _, commit := range []string{"52769e8", "cec4f179", "a2c89964", "81e7ac00"} {
 		t.Run(commit, func(t *testing.T) { upgradeFromConfinedRelease(t, commit) })
 	}
 }
