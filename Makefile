@@ -96,10 +96,10 @@ test-long: ## run the tests of make test at full size
 	$(TEST) $(ALL)
 
 .PHONY: test-releases
-test-releases: build ## compare this build with the releases on SEEDS sequences of requests, starting with SEED (needs the Git history)
+test-releases: build ## compare this build with the last release on SEEDS sequences of requests, starting with SEED (needs the Git history)
 	E2E_BINARY='$(E2E_BINARY)' $(TEST) ./test/compat/comparison -seed $(SEED) -seeds $(SEEDS) $(ARGS)
 
-# The pattern selects no subtest, so the test only builds the releases.
+# The pattern selects no subtest, so the test only builds the release.
 .PHONY: releases-compile
 releases-compile: ## fill the build cache for test-releases
 	$(TEST) ./test/compat/comparison -run '/^$$'

@@ -2,7 +2,7 @@ package quorum
 
 import (
 	"encoding/json"
-	"regexp"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -73,16 +73,16 @@ func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
 	if !v.Problem.Exists() {
 		v.Problem = problem.FromText(stored.Message)
 	}
-	if unreadableSecret.MatchString(stored.Message) {
+	if strings.HasPrefix(stored.Message, unusableSecret) {
 		v.Unknown = true
 		v.predatesWasConnected = true
 	}
 	return v
 }
 
-// unreadableSecret matches what 8442723 stored if the kubeconfig Secret was missing or could not be read. It set no flag
+// unusableSecret begins what 8442723 stored if the kubeconfig Secret was missing, unreadable or invalid. It set no flag
 // for that, so the verdict looks like the target cluster's answer.
-var unreadableSecret = regexp.MustCompile(`^the target's Secret \S+ cannot be read \(`)
+const unusableSecret = "the target's Secret "
 
 // Encode returns the value of the annotation.
 func (v Verdict) Encode() string {

@@ -28,6 +28,7 @@ func TestVerdictWithOnlyATextHasAProblem(t *testing.T) {
 	require.Zero(t, parseVerdict(`{"v":1}`).Problem)
 }
 
-func TestUnreadableSecretAsStoredBy8442723DoesNotShowThatTheMemberIsDown(t *testing.T) {
+func TestUnusableSecretAsStoredBy8442723DoesNotShowThatTheMemberIsDown(t *testing.T) {
 	require.True(t, parseVerdict(`{"v":1,"problem":"the target's Secret reader cannot be read (Forbidden)"}`).Unknown)
+	require.True(t, parseVerdict(`{"v":1,"problem":"the target's Secret reader: it has no kubeconfig"}`).Unknown)
 }
