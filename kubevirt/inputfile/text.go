@@ -71,7 +71,11 @@ func ReadPEM(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return normalize(content)
+	text, err := normalize(content)
+	if bytes.IndexByte(text, 0) >= 0 {
+		return nil, errors.New("the file has NUL bytes, as DER and UTF-16 do; save it as PEM in UTF-8")
+	}
+	return text, err
 }
 
 // Secret reads a password or token of up to 64 KiB. It decodes by the byte-order mark and removes line ends at the end.

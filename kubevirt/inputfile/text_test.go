@@ -89,6 +89,11 @@ func TestPEMIsTheSameInEverySavedForm(t *testing.T) {
 	}
 }
 
+func TestPEMInUTF16WithoutAMarkIsRejectedWithItsRemedy(t *testing.T) {
+	_, err := ReadPEM(writeFile(t, encodeUTF16("-----BEGIN CERTIFICATE-----\n", binary.LittleEndian)))
+	require.ErrorContains(t, err, "save it as PEM in UTF-8")
+}
+
 type endless struct{ read int }
 
 func (e *endless) Read(p []byte) (int, error) {
