@@ -113,6 +113,8 @@ func newRelease(t *testing.T) *release {
 		kubectl(t, "delete", "-f", chartDir+"/files/crd", "--ignore-not-found", "--timeout", harness.Timeout.String())
 		kubectl(t, "delete", "priorityclass", markers.MemberPriorityClass, "--ignore-not-found")
 		kubectl(t, "delete", "vm", "--all", "-n", r.site.Name)
+		// The next test installs into this namespace, which takes nothing new while it is terminating.
+		kubectl(t, "wait", "--for=delete", "namespace/"+releaseNamespace, "--timeout", harness.Timeout.String())
 	})
 	return r
 }
