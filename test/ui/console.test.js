@@ -103,6 +103,8 @@ describe('consoles', { concurrency: true }, () => {
         await expectLines(bootLog);
         await expectStatus(page, /^Connected/);
         if (!full) return;
+        // The cursor counts as a line, so the screen has that many just before the prompt too.
+        await expectSerial(serial, /Booting from disk.*Booting from disk.*guest login:/s);
         await page.keyboard.type('still focused');
         await expectSerial(serial, /guest login: still focused/);
         await page.keyboard.press('Control+]');
