@@ -34,6 +34,8 @@ type Verdict struct {
 	NodesOnly bool `json:"nodesOnly,omitempty"`
 	// Updating is why the target cluster may be about to take this member down itself, or "".
 	Updating string `json:"updating,omitempty"`
+	// MachineConfig is the state of the member's Node according to OpenShift's machine-config operator. Updating is set too.
+	MachineConfig MachineConfigState `json:"machineConfig,omitempty"`
 	// BootID is the boot ID of the member's node in the target cluster.
 	BootID string `json:"bootID,omitempty"`
 	// Left is the spec generation at which this member was seen to have left etcd, or 0.
@@ -52,6 +54,15 @@ type Verdict struct {
 	// predatesWasConnected is true in an Unknown verdict of 8442723, which did not record that.
 	predatesWasConnected bool
 }
+
+// MachineConfigState is empty unless the machine-config operator is changing a Node or has failed to.
+type MachineConfigState string
+
+// The states that matter to a drain.
+const (
+	MachineConfigWorking  MachineConfigState = "Working"
+	MachineConfigDegraded MachineConfigState = "Degraded"
+)
 
 // encodedVerdict repeats the problem as text. Releases up to a2c89964 stored only that, and 81e7ac00 takes a verdict
 // without it for a good one, so a rollback needs it too.

@@ -21,6 +21,9 @@ type OtherNodes struct {
 	Members int `json:"members,omitempty"`
 	// Working counts those that vote and pass every check.
 	Working int `json:"working,omitempty"`
+	// Failing counts those that may vote and fail a check, and Unknown those whose checks are inconclusive.
+	Failing int `json:"failing,omitempty"`
+	Unknown int `json:"unknown,omitempty"`
 	// Blocker is about one that may vote, and is not known to go on working.
 	Blocker problem.Problem `json:"blocker,omitzero"`
 	// Warning is about one that does not vote.
@@ -36,6 +39,8 @@ func (o *Objects) readOtherNodes(g *Group) (all OtherNodes) {
 		others := m.storedVerdict.OtherNodes
 		all.Members = max(all.Members, others.Members)
 		all.Working = max(all.Working, others.Working)
+		all.Failing = max(all.Failing, others.Failing)
+		all.Unknown = max(all.Unknown, others.Unknown)
 		all.Blocker = cmp.Or(all.Blocker, printable(others.Blocker))
 		all.Warning = cmp.Or(all.Warning, printable(others.Warning))
 	}

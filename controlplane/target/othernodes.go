@@ -31,8 +31,13 @@ func (s *snapshot) judgeOtherNodes(plane string, members []machine, check func(*
 			continue
 		}
 		r := worst(s.signals(name, node), check)
-		if r.severity == passed {
+		switch r.severity {
+		case passed:
 			others.Working++
+		case fault:
+			others.Failing++
+		default:
+			others.Unknown++
 		}
 		if r.severity > worstVoter || !others.Blocker.Exists() {
 			worstVoter = r.severity

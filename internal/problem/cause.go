@@ -150,6 +150,9 @@ const (
 	// TargetUpdating means that the target cluster may be about to take the member down itself, for example because it is
 	// updating the member or has cordoned its Node.
 	TargetUpdating Cause = "TargetUpdating"
+	// TargetNodeDegraded means that OpenShift's machine-config operator has failed to update a control plane Node, and
+	// may still restart it. The MachineConfigPool `master` in the target cluster has the error.
+	TargetNodeDegraded Cause = "TargetNodeDegraded"
 	// OtherVoterFailing means that a control plane Node that is not a member fails a check. It may still vote in etcd, so
 	// etcd may have no other voter to spare.
 	OtherVoterFailing Cause = "OtherVoterFailing"
