@@ -257,6 +257,7 @@ func TestCompliantVariantsHaveNoFindings(t *testing.T) {
 		"no probe, guarded with a target":     combine(noProbe, annotated(markers.Guard, "true")),
 		"single member that may be down":      combine(single, managed, openPDB),
 		"PDB opened for an override":          combine(managed, openPDB, pdb(func(s *policyv1.PodDisruptionBudgetSpec) { s.UnhealthyPodEvictionPolicy = new(policyv1.AlwaysAllow) })),
+		"PDB raised by the controller":        combine(managed, pdb(withMinAvailable(intstr.FromInt(3)))),
 		"state PVC that is no longer mounted": combine(stateClaim, stopped, template(efi(nil))),
 		"finished VMI": func(in *vmpolicy.Inventory) {
 			in.Instances[1].Status.NodeName, in.Instances[1].Status.Phase = "host-0", kubevirtv1.Succeeded

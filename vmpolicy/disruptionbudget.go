@@ -110,6 +110,7 @@ func (b pdb) checkLimits(p *controlPlane) (problems []problem) {
 	case minAvailable.Type == intstr.String:
 		report("A percentage in spec.minAvailable " + unsupported)
 	case len(b.uncovered) > 0 || len(b.nonMembers) > 0: // the selector must be fixed first
+	case minAvailable.IntValue() > want && isManaged(b): // the controller raises its PDB while the guard refuses evictions
 	case minAvailable.IntValue() > want:
 		report(fmt.Sprintf("spec.minAvailable is %d of %d members: none can be evicted, so drains never finish.", minAvailable.IntValue(), len(p.members)))
 	case minAvailable.IntValue() < min(quorum, want):

@@ -12,17 +12,21 @@ import (
 )
 
 // checkEtcdHealth wants the target cluster or a command in the guest to check etcd. A guest agent answers without it.
+// For a VirtualizedControlPlane, only the target cluster counts.
 func (p *controlPlane) checkEtcdHealth() []problem {
 	unprobed := p.namesWhere(func(s *kubevirtv1.VirtualMachineInstanceSpec) bool {
 		return s.ReadinessProbe == nil || s.ReadinessProbe.Exec == nil
 	})
 	const reason = "etcd is not verified: a member counts as healthy while its etcd is down, so a drain can break quorum."
+	connect := "once the cluster is installed, run: kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"
+	waitsForConnection := len(p.members) > 1 && slices.ContainsFunc(p.members, func(m *member) bool { return isManaged(m.vm) })
 	switch {
+	case waitsForConnection && !p.isConnected():
+		return []problem{{RuleEtcdHealth, "etcd is not verified: drains and rollouts wait for that, unless spec.acceptedRules has this rule.", connect}}
 	case unprobed == nil:
 		return nil
 	case !p.isConnected():
-		return []problem{{RuleEtcdHealth, reason,
-			"once the cluster is installed, run: kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"}}
+		return []problem{{RuleEtcdHealth, reason, connect}}
 	case slices.ContainsFunc(p.members, func(m *member) bool { return m.verdict().NodesOnly }):
 		return []problem{{RuleEtcdHealth, reason, "the target cluster shows only its nodes, so check etcd with an exec readiness probe, or accept this rule"}}
 	default:

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Rule is the name of a rule.
@@ -102,4 +104,9 @@ func joinNames[T ~string](names []T) string {
 		return strings.Join(texts, "")
 	}
 	return strings.Join(texts[:len(texts)-1], ", ") + " and " + texts[len(texts)-1]
+}
+
+// IsAccepted reports whether the control plane's owner has accepted the findings of a rule.
+func IsAccepted(plane *v1alpha1.VirtualizedControlPlane, rule Rule) bool {
+	return slices.Contains(plane.Spec.AcceptedRules, string(rule))
 }

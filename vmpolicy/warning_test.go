@@ -36,13 +36,14 @@ var advice = map[string]struct {
 }{
 	"unchanged": {combine(), nil},
 
-	"no target":                  {noTarget, etcdHealth},
-	"exec probes":                {combine(noTarget, spec(execProbe)), nil},
-	"one exec probe":             {combine(noTarget, spec(execProbe, "control-plane-1")), etcdHealth},
-	"health.target":              {combine(noTarget, managed, verdict(quorum.Verdict{})), nil},
-	"target Secret is absent":    {verdict(quorum.Verdict{NotConnected: true}), etcdHealth},
-	"target shows only nodes":    {verdict(quorum.Verdict{NodesOnly: true}), etcdHealth},
-	"annotation on a managed VM": {managed, etcdHealth},
+	"no target":                   {noTarget, etcdHealth},
+	"exec probes":                 {combine(noTarget, spec(execProbe)), nil},
+	"one exec probe":              {combine(noTarget, spec(execProbe, "control-plane-1")), etcdHealth},
+	"exec probes of a managed VM": {combine(noTarget, managed, spec(execProbe)), etcdHealth},
+	"health.target":               {combine(noTarget, managed, verdict(quorum.Verdict{})), nil},
+	"target Secret is absent":     {verdict(quorum.Verdict{NotConnected: true}), etcdHealth},
+	"target shows only nodes":     {verdict(quorum.Verdict{NodesOnly: true}), etcdHealth},
+	"annotation on a managed VM":  {managed, etcdHealth},
 
 	"no priority class":            {template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.PriorityClassName = "" }), priorityClass},
 	"no priority class on the VMI": {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.PriorityClassName = "" }, priorityClass},
@@ -56,7 +57,7 @@ var advice = map[string]struct {
 		s.Domain.Resources = kubevirtv1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("8")}}
 	}), nil},
 
-	"PDB opened for an override":     {combine(spec(execProbe), managed, openPDB), []vmpolicy.Rule{vmpolicy.RuleDisruptionBudget}},
+	"PDB opened for an override":     {combine(managed, verdict(quorum.Verdict{}), openPDB), []vmpolicy.Rule{vmpolicy.RuleDisruptionBudget}},
 	"single member that may be down": {combine(spec(execProbe), single, managed, openPDB), nil},
 }
 

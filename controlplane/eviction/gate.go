@@ -49,7 +49,7 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 
 var lostRaceRetry = wait.Backoff{Steps: 5, Duration: 10 * time.Millisecond, Jitter: 0.1}
 
-// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes six API calls and
+// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes seven API calls and
 // one per disk, and repeats them if another eviction is admitted meanwhile.
 func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
 	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
@@ -128,10 +128,14 @@ func (d Decision) message(drains quorum.Drains, now time.Time) string {
 
 // Evict takes down a member that the caller has found free to go. A denial is a TooManyRequests error.
 func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Group, m *quorum.Member) error {
-	if !group.BudgetBlocks(m) {
-		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
+	err := hosting.Evict(ctx, core, m.Pod)
+	// Outside its namespaces, the controller may not delete pods.
+	mayBypassPDB := !group.OutOfScope && group.BudgetBlocks(m)
+	if !apierrors.IsTooManyRequests(err) || !mayBypassPDB {
+		return err
 	}
-	// The PDB would deny an eviction. The guard does not see our deletions, so this one needs an admission of its own.
+	// The guard bypasses the PDB only on a cordoned node, and may be unreachable. It does not see our deletions, so this one
+	// needs an admission of its own.
 	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false)
 	if err != nil || d.Member == nil {
 		return err

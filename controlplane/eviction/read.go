@@ -15,9 +15,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
-// liveMembers reads VMs, VMIs, pods, claims and single nodes from the API server and everything else from the cache.
+// liveMembers reads the control plane, VMs, VMIs, pods, claims and single nodes from the API server, and everything else
+// from the cache.
 type liveMembers struct {
 	client.Reader
 	live client.Reader
@@ -25,7 +27,7 @@ type liveMembers struct {
 
 func (r liveMembers) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 	switch o.(type) {
-	case *corev1.Node, *corev1.PersistentVolumeClaim:
+	case *v1alpha1.VirtualizedControlPlane, *corev1.Node, *corev1.PersistentVolumeClaim:
 		return r.live.Get(ctx, key, o, options...)
 	default:
 		return r.Reader.Get(ctx, key, o, options...)

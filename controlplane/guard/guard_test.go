@@ -156,6 +156,25 @@ func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
 	require.False(t, c.hasPod("prod-0"))
 }
 
+func TestDrainBypassesTheRaisedPDBOnlyForAMemberThatMayGo(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Budgets[0].Spec.MinAvailable.IntVal = 3
+	o.Claims["prod-1-root"].DeletionTimestamp, o.Claims["prod-1-root"].Finalizers = new(metav1.NewTime(fixture.Started)), []string{"test/in-use"}
+	o.Hosts["host-0"].Spec.Unschedulable, o.Hosts["host-1"].Spec.Unschedulable = true, true
+	c := newCluster(t, o)
+	require.Contains(t, c.review("cp1/prod-1", "{}"), "is being deleted")
+	require.True(t, c.hasPod("prod-1"))
+	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.False(t, c.hasPod("prod-0"))
+}
+
+func TestGuardSeesAReplacementThatItsCacheLacks(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Annotations = map[string]string{markers.Replacing: `{"v":1,"member":"prod-0","stage":"Deleting","vm":"cp1-prod-0"}`}
+	stale := newCluster(t, fixture.ControlPlane("cp1"))
+	require.Contains(t, newCluster(t, o).reviewWithCache(stale, "cp1/prod-2", "{}"), "member prod-0 of prod is unhealthy: it is being replaced")
+}
+
 func TestDrainBypassesThePDBForAMemberThatHasLeftEtcd(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Spec.Replicas, o.Hosts["host-2"].Spec.Unschedulable = 1, true
@@ -190,7 +209,8 @@ func TestDrainThatCannotFinishEvictsNoNeighbour(t *testing.T) {
 	for want, block := range map[string]func(*quorum.Objects){
 		"it would stay off":  func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure) },
 		"no member to spare": func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] },
-		"can never be met":   func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 },
+		"can never be met":   func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable = nil },
+		"is not connected":   func(o *quorum.Objects) { o.Plane.Spec.AcceptedRules = nil },
 		"tolerates a cordon": func(o *quorum.Objects) { o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Operator: "Exists"}} },
 		"is installing": func(o *quorum.Objects) {
 			o.Plane.Spec.Health.InstallTimeout, o.Plane.Status.Members[0].Installed, o.Instances[0].Status.Conditions = "3h", false, nil

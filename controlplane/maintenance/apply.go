@@ -66,7 +66,7 @@ func (r *Reconciler) writeLease(ctx context.Context, lease *coordinationv1.Lease
 // evictPod backs off per pod, so that one blocked pod does not delay the others.
 func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
 	last := backoff{"eviction already requested", r.Now().Add(evictionBackoff)}
-	if err := hosting.Evict(ctx, r.Core, d.pod); err != nil {
+	if err := r.requestEviction(ctx, d); err != nil {
 		last.reason = fmt.Sprintf("%.300s", err)
 		if d.member != nil { // the quorum rule allows it, so the PDB or the guard is just lagging
 			last.until = r.Now().Add(time.Second)
@@ -75,6 +75,14 @@ func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
 		r.recordEvent(s.HostMaintenance, corev1.EventTypeNormal, string(d.verb), d.reason)
 	}
 	r.backoffs[d.pod.UID] = last
+}
+
+func (r *Reconciler) requestEviction(ctx context.Context, d decision) error {
+	isMembersOwnPod := d.member != nil && d.member.Pod != nil && d.member.Pod.UID == d.pod.UID
+	if !isMembersOwnPod {
+		return hosting.Evict(ctx, r.Core, d.pod)
+	}
+	return r.gate().Evict(ctx, r.Core, d.group, d.member)
 }
 
 const maxWarnings = 20

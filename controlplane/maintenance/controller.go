@@ -75,8 +75,11 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	for _, kind := range hosting.Kinds() {
 		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.affectedMaintenances))
 	}
-	gate := eviction.Gate{Client: r.Client, Live: r.Live, Namespace: r.Namespace, Now: r.Now}
-	return errors.Join(b.Complete(r), mgr.Add(&memberMover{Gate: gate, core: r.Core, recorder: r.Recorder, logger: r.Logger}))
+	return errors.Join(b.Complete(r), mgr.Add(&memberMover{Gate: r.gate(), core: r.Core, recorder: r.Recorder, logger: r.Logger}))
+}
+
+func (r *Reconciler) gate() eviction.Gate {
+	return eviction.Gate{Client: r.Client, Live: r.Live, Namespace: r.Namespace, Now: r.Now}
 }
 
 // affectedMaintenances returns those that are working on a node, and the one that cordoned o.

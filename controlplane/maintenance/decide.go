@@ -55,6 +55,7 @@ type decision struct {
 	reason string
 	host   string
 	pod    *corev1.Pod
+	group  *quorum.Group
 	member *quorum.Member
 	status *v1alpha1.HostMaintenanceStatus
 	// until is when the wait expires, if ever.

@@ -130,5 +130,5 @@ func (s *state) takeDown(g *quorum.Group, m *quorum.Member, pod *corev1.Pod) dec
 	if needsShutDown(g, m) {
 		return decision{verb: shutDown, member: m, reason: name + " is shut down, taking its control plane offline"}
 	}
-	return decision{verb: evict, pod: pod, member: m, reason: name + " is evicted"}
+	return decision{verb: evict, pod: pod, group: g, member: m, reason: name + " is evicted"}
 }

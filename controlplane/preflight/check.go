@@ -2,7 +2,6 @@ package preflight
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -76,5 +75,5 @@ func (f *Facts) reportUnread(needs ...kind) Report {
 }
 
 func (f *Facts) accepts(rule vmpolicy.Rule) bool {
-	return slices.Contains(f.plane.Spec.AcceptedRules, string(rule))
+	return vmpolicy.IsAccepted(f.plane, rule)
 }

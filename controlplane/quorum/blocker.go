@@ -70,13 +70,18 @@ func (g *Group) restartBlocker(m *Member) *blocker {
 	}
 	b := g.phaseBlocker(m)
 	if b == nil {
-		return cmp.Or(g.voterBlocker(m), g.nextStartBlocker(m), g.pdbBlocker())
+		return cmp.Or(g.etcdBlocker(m), g.nextStartBlocker(m), g.pdbBlocker())
 	}
 	// Whoever allows downtime also bypasses the PDBs, but still expects the member to come back.
 	if g.acceptsDowntime(b) {
 		return g.nextStartBlocker(m)
 	}
 	return b
+}
+
+// etcdBlocker applies if etcd may have no voter to spare, although the members' phases say that it has.
+func (g *Group) etcdBlocker(m *Member) *blocker {
+	return cmp.Or(g.connectionBlocker(m), g.voterBlocker(m))
 }
 
 // PhasesAllow reports whether the members' phases let m be taken down. The model checkers prove this part of the rule on
@@ -91,8 +96,8 @@ func (g *Group) phaseBlocker(m *Member) *blocker {
 	if !m.MayVote() {
 		return nil
 	}
-	// An installation would be cut short, and the PDB counts a migrating member twice.
-	if m.Phase == v1alpha1.MemberInstalling || m.Phase == v1alpha1.MemberMigrating {
+	// An installation or an update would be cut short, and the PDB counts a migrating member twice.
+	if m.Phase == v1alpha1.MemberInstalling || m.isBeingUpdated() || m.Phase == v1alpha1.MemberMigrating {
 		return g.waitFor(m)
 	}
 	// A failed installation must not block its node for ever.
@@ -208,7 +213,7 @@ func (g *Group) blockerInItsTurn(m *Member) *blocker {
 	if m.Override != nil {
 		return nil
 	}
-	return cmp.Or(g.voterBlocker(m), g.nextStartBlocker(m), g.tolerationBlocker(m))
+	return cmp.Or(g.etcdBlocker(m), g.nextStartBlocker(m), g.tolerationBlocker(m))
 }
 
 // CheckNodes is [Group.CheckNode] for all its nodes, with the reason of the condition [v1alpha1.Drainable]. It prefers a

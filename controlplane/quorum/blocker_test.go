@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -28,9 +29,10 @@ func withStrategy(strategy kubevirtv1.VirtualMachineRunStrategy, members ...int)
 func withVerdict(fields string) edit {
 	return func(o *quorum.Objects) {
 		o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+		own := fields
 		for i := range o.Machines {
-			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q%s}`, o.Instances[i].UID, fields)
-			fields = ""
+			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q%s}`, o.Instances[i].UID, own)
+			own = ""
 		}
 	}
 }
@@ -52,7 +54,9 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 		"target unreachable":   {[]edit{withVerdict(`,"problem":"unreachable","unknown":true`)}, "MemberUnavailable", "restore the controller's access"},
 		"cordon in the target": {[]edit{withVerdict(`,"updating":"its node is cordoned"`)}, "TargetClusterUpdating", "uncordon the node there"},
 		"run strategy":         {[]edit{withStrategy(kubevirtv1.RunStrategyRerunOnFailure, 0)}, "MemberCannotRestart", "runStrategy to Always"},
-		"PDB":                  {[]edit{func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 }}, "DisruptionBudget", "set minAvailable"},
+		"PDB":                  {[]edit{withStrictPDB, outOfScope}, "DisruptionBudget", "set minAvailable"},
+		"not connected":        {[]edit{withoutConsent}, "TargetClusterNotConnected", "kubevirt-redfish connect"},
+		"degraded Node":        {[]edit{withVerdict(`,"updating":"degraded","machineConfig":"Degraded"`)}, "TargetClusterUpdating", "MachineConfigPool master"},
 		"clone": {[]edit{noAgent, func(o *quorum.Objects) {
 			clone := o.Instances[0].DeepCopy()
 			clone.Name, clone.Status.NodeName = "copy", "host-1"
@@ -106,4 +110,49 @@ func TestMembersThatShutDownTogetherHaveNotFailed(t *testing.T) {
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Equal(t, quorum.Stopped, g.State())
 	require.Zero(t, o.Hosts.Failed(g))
+}
+
+func TestOldVMOfAReplacedMemberIsDownOnceThatIsRecorded(t *testing.T) {
+	justStarted := func(o *quorum.Objects) {
+		o.Launchers[0].Status.Conditions[0].LastTransitionTime.Time = fixture.Started.Add(30*time.Minute - time.Second)
+	}
+	for name, edits := range map[string][]edit{
+		"not connected":                nil,
+		"the target has yet to notice": {withVerdict("")},
+		"stabilizing":                  {justStarted},
+	} {
+		g := observeEdited(append(edits, withReplacement)...)
+		require.Equal(t, v1alpha1.MemberUnhealthy, g.Members[0].Phase, name)
+		require.Equal(t, quorum.Held, g.State(), name)
+		require.Equal(t, problem.Replacing, g.CheckNode("host-2").Cause, name)
+		require.Zero(t, g.CheckNode("host-0"), name)
+	}
+
+	migrating := observeEdited(withReplacement, func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) })
+	require.False(t, migrating.Members[0].CountedPhase().Votes())
+
+	newVM := observeEdited(withReplacement, func(o *quorum.Objects) { o.Machines[0].UID = "new" })
+	require.True(t, newVM.Members[0].Healthy())
+}
+
+// The daemon writes the new files, stages the image, and only then records the new configuration. After a shutdown in between,
+// it finds an unexpected on-disk state (machine-config-operator, release-4.22, pkg/daemon/update.go and pkg/daemon/daemon.go).
+func TestMemberIsNotTakenDownInTheMiddleOfItsMachineConfigUpdate(t *testing.T) {
+	working := withVerdict(`,"updating":"it is being updated","machineConfig":"Working"`)
+	for name, c := range map[string]struct {
+		own, others problem.Cause
+		edits       []edit
+	}{
+		"working":          {problem.TargetUpdating, problem.TargetUpdating, []edit{working}},
+		"working and hung": {"", problem.AgentDisconnected, []edit{working, withoutAgent}},
+		"degraded":         {"", problem.TargetNodeDegraded, []edit{withVerdict(`,"updating":"it is degraded","machineConfig":"Degraded"`)}},
+		"merely cordoned":  {"", problem.TargetUpdating, []edit{withVerdict(`,"updating":"its node is cordoned"`)}},
+	} {
+		g := observeEdited(c.edits...)
+		require.Equal(t, c.own, g.CheckRestart(g.Members[0]).Cause, name)
+		require.Equal(t, c.own, g.CheckNode("host-0").Cause, name)
+		require.Equal(t, c.others, g.CheckNode("host-1").Cause, name)
+	}
+	require.Equal(t, problem.TargetUpdating, observeEdited(working, asSingleMember).CheckNode("host-0").Cause)
+	require.NotContains(t, observeEdited(working).CheckNode("host-1").Remedy, "uncordon")
 }

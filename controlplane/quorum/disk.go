@@ -8,6 +8,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
+const finishReplacement = "run `kubevirt-redfish replace` again to finish its replacement"
+
 // claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
 var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)
 
@@ -30,7 +32,7 @@ func (o *Objects) lostDisk(m *Member, d *member.Disk) problem.Problem {
 
 func (o *Objects) diskRemedy(m *Member) string {
 	if m.Evidence.Replacing {
-		return "run `kubevirt-redfish replace` again to finish its replacement"
+		return finishReplacement
 	}
 	const giveUp = "unless you can restore the disk, give it up with "
 	if o.Controls(m) {

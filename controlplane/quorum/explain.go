@@ -69,9 +69,21 @@ func (g *Group) Explain(m *Member, now time.Time) problem.Problem {
 		return problem.New(problem.NotAMember, detail,
 			"it only has the control plane's label, as a clone does, so remove the label "+markers.Cluster+" from its VM and VMI")
 	case m.Healthy():
-		return problem.New(problem.TargetUpdating, detail, "unless the target cluster is updating, uncordon the node there")
+		return explainUpdate(m.machineConfig, detail)
 	default:
 		return problem.New(cmp.Or(m.Cause(), problem.Unspecified), detail, g.remedy(m))
+	}
+}
+
+// explainUpdate is for a healthy member that the target cluster may be about to take down.
+func explainUpdate(state MachineConfigState, detail string) problem.Problem {
+	switch state {
+	case MachineConfigWorking:
+		return problem.New(problem.TargetUpdating, detail, "wait until the target cluster has finished its update")
+	case MachineConfigDegraded:
+		return problem.New(problem.TargetNodeDegraded, detail, "repair what the MachineConfigPool master, or arbiter, reports in the target cluster")
+	default:
+		return problem.New(problem.TargetUpdating, detail, "unless the target cluster is updating, uncordon the node there")
 	}
 }
 

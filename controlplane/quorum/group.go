@@ -25,6 +25,8 @@ type Group struct {
 	Target *v1alpha1.Target
 	// Unverified is why the members' health says nothing about etcd, or "".
 	Unverified string
+	// ConnectionProblem holds drains and rollouts back until the target cluster is connected.
+	ConnectionProblem problem.Problem
 	// OtherNodes is zero unless a target cluster is connected, and its last check is current.
 	OtherNodes OtherNodes
 	// Budgets names the PDBs that select its members.
@@ -34,6 +36,8 @@ type Group struct {
 	// PDBProblem is why those PDBs block every eviction.
 	PDBProblem problem.Problem
 
+	// enforcedMinAvailable is how many ready pods the controller's PDB requires at the moment.
+	enforcedMinAvailable int
 	// hasImage is true if new members need no installer.
 	hasImage bool
 	// isRolloutBusy is true while the controller reports that it is paused, or has a change to make or to be confirmed.

@@ -75,6 +75,8 @@ type Member struct {
 	isStranger bool
 	// isCordoned is true if its node is.
 	isCordoned bool
+	// machineConfig is what OpenShift's machine-config operator does with its Node in the target cluster.
+	machineConfig MachineConfigState
 	// storedVerdict is zero without a target. It may be out of date, or about an earlier VMI.
 	storedVerdict Verdict
 	// targetCheck is what the target cluster says about this VMI.
@@ -193,6 +195,12 @@ func (m *Member) Healthy() bool { return m.Phase == v1alpha1.MemberHealthy }
 
 // Stabilizing reports whether an installed member passes every check, but has not done so for long enough to be healthy.
 func (m *Member) Stabilizing() bool { return m.Phase == v1alpha1.MemberStarting && !m.Ready.IsZero() }
+
+// isBeingUpdated reports whether OpenShift is changing the files of a member that works. A shutdown in the middle of that
+// leaves its Node degraded, which stops the update of all others.
+func (m *Member) isBeingUpdated() bool {
+	return m.machineConfig == MachineConfigWorking && (m.Healthy() || m.Stabilizing())
+}
 
 // MayVote reports whether its etcd may be running, regardless of health checks.
 func (m *Member) MayVote() bool { return record.MemberPhase(m.Phase).MayVote() }

@@ -77,6 +77,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		}
 	}
 	g.Unverified = g.unverified()
+	g.ConnectionProblem = o.checkConnection(g)
 	g.OtherNodes = o.readOtherNodes(g)
 	o.checkPDBs(g)
 	return g
@@ -98,6 +99,7 @@ func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 	}
 	m.UpdatePhase(timing, now)
 	m.Evidence.SetInstalled(m.Installed)
+	m.checkReplacement()
 	o.explainDisks(m)
 	if o.hasLeftEtcd(m) {
 		m.Phase = v1alpha1.MemberLeaving

@@ -215,7 +215,7 @@ func TestUnsatisfiablePDBIsDetected(t *testing.T) {
 	for _, minAvailable := range []*intstr.IntOrString{nil, new(intstr.FromString("60%")), new(intstr.FromInt(3))} {
 		o := fixture.ControlPlane("cp1")
 		require.Zero(t, quorum.Observe(o, fixture.Started).PDBProblem)
-		o.Budgets[0].Spec.MinAvailable = minAvailable
+		o.Budgets[0].Spec.MinAvailable, o.Budgets[0].OwnerReferences = minAvailable, nil
 		require.Equal(t, problem.PDBUnsatisfiable, quorum.Observe(o, fixture.Started).PDBProblem.Cause)
 	}
 }

@@ -30,7 +30,12 @@ func (o *Objects) checkPDBs(g *Group) {
 		// A percentage or maxUnavailable needs the scale of the pods' owner, and a VMI has none.
 		have := pdb.Spec.MinAvailable
 		isInteger := have != nil && have.Type == intstr.Int
-		if !isInteger || have.IntValue() > want {
+		// The controller raises and lowers its own PDB, and gets a member past it. Elsewhere it can do neither.
+		isMaintained := g.Managed && !g.OutOfScope && metav1.IsControlledBy(pdb, o.Plane)
+		if isMaintained && isInteger {
+			// Evictions go by the status, which follows the spec a moment later.
+			g.enforcedMinAvailable = max(have.IntValue(), int(pdb.Status.DesiredHealthy))
+		} else if !isInteger || have.IntValue() > want {
 			g.PDBProblem = problem.New(problem.PDBUnsatisfiable,
 				"PodDisruptionBudget "+pdb.Name+" can never be met", fmt.Sprintf("set minAvailable to the integer %d", want))
 		}
@@ -69,12 +74,57 @@ func (g *Group) pdbBlocker() *blocker {
 	return g.blockedBy(v1alpha1.ReasonDisruptionBudget, g.PDBProblem)
 }
 
-// BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. The PDB counts only
-// ready pods, so it never lets guests without an agent go. It is not relaxed for them, because it must hold while the
-// controller is down. Instead the pod is deleted when [Group.CheckRestart] allows it.
+// MinAvailable returns how many ready pods the PDB of a managed control plane must require now.
+//
+// The guard fails open, so the PDB carries its refusal: it requires every member while the guard refuses one for a reason
+// that the PDB cannot see. That cannot be narrowed to one member, because a pod may have only one PDB.
+func (g *Group) MinAvailable() int {
+	if !g.hasHiddenBlocker() {
+		return g.OrdinaryMinAvailable()
+	}
+	// A migrating member has two pods, and both can be ready.
+	return len(g.Members) + g.countLabeled(func(m *Member) bool { return m.Phase == v1alpha1.MemberMigrating })
+}
+
+// OrdinaryMinAvailable keeps all but one member, unless a single member may go down. An override does not lower it, because
+// the PDB covers the members on other nodes too.
+func (g *Group) OrdinaryMinAvailable() int {
+	if g.AllowDowntime && len(g.Members) == 1 {
+		return 0
+	}
+	return vmpolicy.MinAvailable(len(g.Members))
+}
+
+// hasHiddenBlocker reports whether a running member is blocked, and still would be if all members without a running guest
+// were back. The PDB notices those by itself, but they may return while the controller is down.
+func (g *Group) hasHiddenBlocker() bool {
+	return slices.ContainsFunc(g.Members, func(m *Member) bool {
+		return g.drainBlocker(m) != nil && g.withAllGuestsBack().drainBlocker(m) != nil
+	})
+}
+
+// withAllGuestsBack returns a copy in which the members without a running guest are healthy.
+func (g *Group) withAllGuestsBack() *Group {
+	back := *g
+	back.Members = slices.Clone(g.Members)
+	for i, m := range g.Members {
+		if !m.MayVote() && m.Phase != v1alpha1.MemberLeaving {
+			back.Members[i] = &Member{Name: m.Name, Phase: v1alpha1.MemberHealthy, isStranger: m.isStranger}
+		}
+	}
+	return &back
+}
+
+// BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. It does so while it
+// requires every member, and for guests without an agent, whose pods are never ready. It is not relaxed for one eviction,
+// because it must hold while the controller is down. Instead the pod is deleted when [Group.CheckRestart] allows it.
 func (g *Group) BudgetBlocks(m *Member) bool {
 	ready := g.countLabeled(func(other *Member) bool { // the PDB does not see a pod that has lost its label
 		return other != m && readiness(other.Pod).Status == corev1.ConditionTrue && other.Pod.Labels[markers.Cluster] == g.Name
 	})
-	return g.Managed && ready < vmpolicy.MinAvailable(len(g.Members))
+	required := max(vmpolicy.MinAvailable(len(g.Members)), g.enforcedMinAvailable)
+	if !g.OutOfScope {
+		required = max(required, g.MinAvailable()) // the controller may have raised it since it was read
+	}
+	return g.Managed && ready < required
 }

@@ -185,6 +185,9 @@ const (
 	// ReasonMemberUnavailable, with status False, means that a drain would wait for a member that is not healthy and may
 	// need your help. The message says what is wrong with it.
 	ReasonMemberUnavailable = "MemberUnavailable"
+	// ReasonTargetClusterNotConnected, with status False, means that the control plane is installed, but nothing shows
+	// whether etcd can spare a member. Run `kubevirt-redfish connect`, or add `etcd-health` to `spec.acceptedRules`.
+	ReasonTargetClusterNotConnected = "TargetClusterNotConnected"
 	// ReasonTargetClusterUpdating, with status False, means that the target cluster may be about to take a member down
 	// itself, because it is updating that member or has cordoned its Node.
 	ReasonTargetClusterUpdating = "TargetClusterUpdating"

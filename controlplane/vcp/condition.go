@@ -287,7 +287,7 @@ func (s *scope) compliant(ctx context.Context) (metav1.Condition, error) {
 	}
 	var found []string
 	for _, f := range vmpolicy.Audit(inventory, vmpolicy.Options{}).Findings {
-		if !slices.Contains(s.Plane.Spec.AcceptedRules, string(f.Rule)) {
+		if !vmpolicy.IsAccepted(s.Plane, f.Rule) {
 			found = append(found, fmt.Sprintf("%s %s: %s: %s", f.Kind, f.Name, f.Rule, f.Reason))
 		}
 	}

@@ -226,8 +226,10 @@ func (s *scope) reconcile(ctx context.Context) error {
 // applyChanges runs every part and joins their errors. The parts are independent: a VM that cannot be created must not
 // delay the revocation of a password, for example. The order decides which failure the status shows.
 func (s *scope) applyChanges(ctx context.Context, next *step) error {
-	err := errors.Join(s.invalid, s.recordDisks(ctx)) // before a step deletes a VM, which is evidence about its disks
-	if next.verb == create {                          // a VM gets the class only if it exists, and is created without it otherwise
+	// The PDB is urgent, because the controller may be lost at any moment. The disks are recorded before a step deletes a VM,
+	// which is evidence about them.
+	err := errors.Join(s.invalid, s.reconcilePDB(ctx), s.recordDisks(ctx))
+	if next.verb == create { // a VM gets the class only if it exists, and is created without it otherwise
 		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}
 	return errors.Join(err, s.applyStep(ctx, next), s.reclaimHeldVMs(ctx), s.reconcileVMs(ctx), s.reconcileVolumes(ctx),

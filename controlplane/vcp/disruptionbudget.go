@@ -27,13 +27,37 @@ type budget struct {
 	evictUnready bool
 }
 
-// desiredBudget keeps all but one member, unless a single member may go down. An override does not relax it, because the
-// PDB covers the members on other nodes too. The guard deletes an overridden member's pod instead.
-func desiredBudget(g *quorum.Group) budget {
-	if g.AllowDowntime && len(g.Members) == 1 {
-		return budget{0, true}
+// budgetOf returns the fields for a minAvailable. Zero alone would still keep a pod that is not ready.
+func budgetOf(minAvailable int) budget { return budget{minAvailable, minAvailable == 0} }
+
+// protects reports whether the PDB exists, and keeps at least as many members as it ordinarily does.
+func (b budget) protects(g *quorum.Group) bool {
+	return b == budgetOf(b.minAvailable) && b.minAvailable >= g.OrdinaryMinAvailable()
+}
+
+// reconcilePDB is no step of the rollout, because the PDB also changes with the members' health.
+func (s *scope) reconcilePDB(ctx context.Context) error {
+	want := budgetOf(s.group.MinAvailable())
+	if s.currentBudget() == want {
+		return nil
 	}
-	return budget{minAvailable: vmpolicy.MinAvailable(len(g.Members))}
+	return s.applyPDB(ctx, want)
+}
+
+// relaxPDB gives a PDB that may outlive the control plane its ordinary value, because nothing would lower it later.
+func (s *scope) relaxPDB(ctx context.Context) error {
+	pdb := s.findPDB()
+	if pdb == nil || !s.isManaged(pdb) || pdb.Spec.MinAvailable == nil {
+		return nil
+	}
+	ordinary := intstr.FromInt(s.group.OrdinaryMinAvailable())
+	if pdb.Spec.MinAvailable.IntValue() <= ordinary.IntValue() {
+		return nil
+	}
+	// The patch has no precondition, because the PDB's owners have just been changed.
+	relaxed := pdb.DeepCopy()
+	relaxed.Spec.MinAvailable = &ordinary
+	return client.IgnoreNotFound(s.Client.Patch(ctx, relaxed, client.MergeFrom(pdb)))
 }
 
 // evictMember requests a running member's restart. A denial is a TooManyRequests error.

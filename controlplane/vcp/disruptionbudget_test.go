@@ -5,15 +5,49 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	policyv1 "k8s.io/api/policy/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
-func TestOverrideKeepsThePDBOfTheOtherMembers(t *testing.T) {
-	g := quorum.Observe(fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour))
-	g.Members[2].Phase = v1alpha1.MemberUnhealthy
-	g.Members[0].Override = &quorum.Override{}
-	require.Equal(t, budget{minAvailable: 2}, desiredBudget(g))
+func (s *testEnv) minAvailable() int {
+	return fetch[policyv1.PodDisruptionBudget](s, "prod").Spec.MinAvailable.IntValue()
+}
+
+func TestPDBFollowsTheGuardAlsoWhilePaused(t *testing.T) {
+	for _, paused := range []bool{false, true} {
+		s := newTestEnv(t)
+		s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = paused })
+		require.Equal(t, 2, s.minAvailable())
+
+		s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.AcceptedRules = nil })
+		require.Equal(t, 3, s.minAvailable())
+		s.requireCondition(v1alpha1.Drainable, "False", v1alpha1.ReasonTargetClusterNotConnected)
+		s.requireCondition(v1alpha1.Compliant, "True", v1alpha1.ReasonNoFindings)
+
+		s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.AcceptedRules = []string{"etcd-health"} })
+		require.Equal(t, 2, s.minAvailable())
+		s.requireCondition(v1alpha1.Drainable, "True", v1alpha1.ReasonNoMemberBlocked)
+	}
+}
+
+func TestRolloutWaitsForTheConnection(t *testing.T) {
+	s := newTestEnv(t)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.AcceptedRules, spec.CPU = nil, 9 })
+	require.Empty(t, s.evicted)
+	require.Empty(t, s.updated())
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"), "kubevirt-redfish connect prod")
+}
+
+// A step would change the Progressing condition, whose reason also tells that a rollout is under way.
+func TestOnlyAPDBThatKeepsTooFewIsARolloutStep(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Instances[0].Status.Conditions = nil
+	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+	require.Equal(t, 3, g.MinAvailable())
+	for current, reason := range map[budget]string{{}: "Budgeting", {1, false}: "Budgeting", {2, true}: "Budgeting", {2, false}: "", {3, false}: ""} {
+		require.Equal(t, reason, (&rollout{group: g, budget: current}).next().reason, current)
+	}
 }

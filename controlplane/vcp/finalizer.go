@@ -71,7 +71,7 @@ func (s *scope) finalize(ctx context.Context) error {
 		err = s.deleteRest(ctx)
 	}
 	// A cleanup that keeps failing must not keep the passwords of a deleted control plane valid.
-	if err := errors.Join(err, s.revokeCredentials(ctx)); err != nil {
+	if err := errors.Join(err, s.relaxPDB(ctx), s.revokeCredentials(ctx)); err != nil {
 		return err
 	}
 	s.withdrawReports(ctx)

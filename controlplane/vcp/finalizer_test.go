@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -124,6 +125,8 @@ func TestOnlyADeliberateDeletionDeletesDependents(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := newOwnedPlane(t, func(s *spec) { s.DeletionProtection, s.Paused = c.protected, c.paused })
 			require.NoError(t, hosting.Annotate(t.Context(), p.cluster, p.dependents[0], map[string]string{record.MemberAnnotation: "{}"}))
+			pdb := p.dependents[1].(*policyv1.PodDisruptionBudget)
+			require.NoError(t, p.cluster.Patch(t.Context(), pdb, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"minAvailable": 3}}`))))
 			require.NoError(t, p.cluster.Delete(t.Context(), p.plane))
 			if c.crdDeleted {
 				require.NoError(t, p.cluster.Delete(t.Context(), p.crd))
@@ -139,6 +142,7 @@ func TestOnlyADeliberateDeletionDeletesDependents(t *testing.T) {
 			if c.kept {
 				require.NotContains(t, p.dependents[0].GetAnnotations(), record.MemberAnnotation, "nothing would keep it current")
 				p.requireOwners()
+				require.Equal(t, 2, pdb.Spec.MinAvailable.IntValue(), "nothing would lower it")
 			}
 		})
 	}

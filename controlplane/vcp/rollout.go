@@ -48,9 +48,8 @@ func (c candidate) isOutdated() bool {
 type verb string
 
 const (
-	setBudget verb = "SetBudget"
-	create    verb = "Create"
-	update    verb = "Update"
+	create verb = "Create"
+	update verb = "Update"
 	// evict restarts a running member, discard a pending one.
 	evict   verb = "Evict"
 	discard verb = "Discard"
@@ -63,7 +62,6 @@ const pausedMessage = "spec.paused is set; "
 type step struct {
 	verb            verb
 	member          *quorum.Member
-	budget          budget
 	reason, message string
 	// unattended is true for an eviction that nobody has asked for.
 	unattended bool
@@ -71,8 +69,8 @@ type step struct {
 
 // next returns the next step. The PDB comes first: it must count a member from before its creation until it is gone.
 func (r *rollout) next() step {
-	if want := desiredBudget(r.group); want != r.budget {
-		return step{verb: setBudget, budget: want, reason: v1alpha1.ReasonBudgeting, message: "updating the PodDisruptionBudget"}
+	if !r.budget.protects(r.group) {
+		return step{reason: v1alpha1.ReasonBudgeting, message: "updating the PodDisruptionBudget"}
 	}
 	next := r.nextChange()
 	if !r.paused || next == (step{}) {

@@ -42,9 +42,6 @@ func (s *schedule) observe() (*rollout, [5]model.Machine) {
 
 // applyStep has the same preconditions as the real writes.
 func (s *schedule) applyStep(next step, seen *[5]model.Machine) {
-	if next.verb == setBudget {
-		s.plane.MinAvailable = next.budget.minAvailable
-	}
 	if next.member == nil {
 		return
 	}
@@ -104,6 +101,7 @@ func simulateRollouts(decide func(*rollout) step) (disruptions int, err error) {
 			for leaders := 1; away <= 0 && leaders > 0; leaders-- {
 				observed, seen := s.observe()
 				s.applyStep(s.decide(observed), &seen)
+				s.plane.MinAvailable = observed.group.OrdinaryMinAvailable()
 				if s.Chance(5) { // a second leader overlaps, with its own cache
 					leaders++
 				}
@@ -174,7 +172,7 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 			c.Name = model.Name(i)
 			r.members, r.group.Members = append(r.members, c), append(r.group.Members, c.Member)
 		}
-		r.budget = desiredBudget(r.group)
+		r.budget = budgetOf(r.group.MinAvailable())
 		next := r.next()
 		require.Equal(t, want, next.message)
 		require.Empty(t, next.verb, want)

@@ -79,8 +79,6 @@ func (s *scope) applyStep(ctx context.Context, next *step) (err error) {
 		}
 	}
 	switch next.verb {
-	case setBudget:
-		return s.applyPDB(ctx, next.budget)
 	case create:
 		err = s.createVM(ctx, next.member.Name)
 	case update:

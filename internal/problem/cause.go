@@ -88,6 +88,8 @@ const (
 	DiskLost Cause = "DiskLost"
 	// DiskRestored means that the member runs on a disk from a snapshot or a backup, whose etcd data may be out of date.
 	DiskRestored Cause = "DiskRestored"
+	// Replacing means that `kubevirt-redfish replace` has begun to replace the member, which has therefore left etcd.
+	Replacing Cause = "Replacing"
 	// NotAMember means that the VM has the control plane's label but is not one of its members. A clone of a member is an
 	// example.
 	NotAMember Cause = "NotAMember"
@@ -95,6 +97,9 @@ const (
 
 // The target cluster gives no conclusive answer.
 const (
+	// TargetNotConnected means that the control plane is installed, but nothing checks its etcd. Run
+	// `kubevirt-redfish connect`, or add `etcd-health` to `spec.acceptedRules`.
+	TargetNotConnected Cause = "TargetNotConnected"
 	// TargetOutOfScope means that the controller does not check the target cluster, because it does not manage this
 	// namespace. Add the namespace to the chart value `managedNamespaces`.
 	TargetOutOfScope Cause = "TargetOutOfScope"
@@ -151,7 +156,7 @@ const (
 	// updating the member or has cordoned its Node.
 	TargetUpdating Cause = "TargetUpdating"
 	// TargetNodeDegraded means that OpenShift's machine-config operator has failed to update a control plane Node, and
-	// may still restart it. The MachineConfigPool `master` in the target cluster has the error.
+	// may still restart it. The MachineConfigPool `master`, or `arbiter`, in the target cluster has the error.
 	TargetNodeDegraded Cause = "TargetNodeDegraded"
 	// OtherVoterFailing means that a control plane Node that is not a member fails a check. It may still vote in etcd, so
 	// etcd may have no other voter to spare.

@@ -80,8 +80,9 @@ spec:
               while all others are healthy.
             properties:
               acceptedRules:
-                description: AcceptedRules lists `kubevirt-redfish lint` rules, such
-                  as pinned-disk, that the Compliant condition ignores.
+                description: |-
+                  AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
+                  With etcd-health, drains and rollouts go on although the target cluster is not connected, and can then end etcd's quorum.
                 items:
                   enum:
                   - members
