@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"strconv"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -335,4 +336,17 @@ func TestWarnsOfAMemberThatWouldStayOffAfterADrain(t *testing.T) {
 	metav1.SetMetaDataAnnotation(&s.vms[2].ObjectMeta, "harvesterhci.io/vmRunStrategy", "RerunOnFailure")
 	s.manifest(t)
 	require.Regexp(t, "prod-3 .*set the annotation harvesterhci.io/vmRunStrategy to Always", warnings)
+}
+
+func TestWarnsThatDrainsWaitForAConnection(t *testing.T) {
+	for secret, waits := range map[string]bool{"": true, "reader": false} {
+		s := newTestEnv(t, custom)
+		for i := range s.vms {
+			metav1.SetMetaDataAnnotation(&s.vms[i].ObjectMeta, markers.TargetSecret, secret)
+		}
+		var warnings string
+		s.Warn = func(text string) { warnings += text + "\n" }
+		s.manifest(t)
+		require.Equal(t, waits, strings.Contains(warnings, "drains and rollouts will wait"), warnings)
+	}
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -226,6 +227,9 @@ func (s *state) desired(m *member) (*kubevirtv1.VirtualMachine, error) {
 func (s *state) warn() {
 	if s.plane.Spec.Readiness.Disabled && s.plane.Spec.Health.Target == nil {
 		s.Warn("no guest runs a guest agent, so no member is healthy until you run: kubevirt-redfish connect " + s.Plane.Name)
+	}
+	if p := quorum.PredictConnectionProblem(&quorum.Objects{Namespace: s.Plane.Namespace, Name: s.Plane.Name, Plane: s.plane}); p.Exists() {
+		s.Warn("drains and rollouts will wait: " + p.String())
 	}
 	for _, m := range s.members {
 		s.warnOfRunStrategy(m.vm)

@@ -78,6 +78,8 @@ func (in *installation) checks() []check {
 		{"bmc-url", in.checkBMCURL, cmp.Or(in.configErr, in.exposureErr, in.controllerErr)},
 		{"certificate", in.checkCertificate, in.configErr},
 		{"guard", in.checkGuard, in.controllerErr},
+		{"connections", in.checkConnections, cmp.Or(in.controllerErr, in.planesErr)},
+		{"reset-protection", in.checkResetProtection, in.planesErr},
 		{"ca-bundles", in.checkCABundles, in.configErr},
 		{"unverified-https", in.checkUnverifiedImports, in.configErr},
 	}

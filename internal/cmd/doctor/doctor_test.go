@@ -61,6 +61,11 @@ func ingressWith(secret string) objects {
 	return objects{routeKey: gone, "Ingress ~/in": "spec: {tls: [{hosts: [" + host + "], secretName: " + secret + "}], " + toServer + "}"}
 }
 
+func installedPlane(spec string) objects {
+	const members = "[{name: prod-0, installed: true}, {name: prod-1, installed: true}, {name: prod-2, installed: true}]"
+	return objects{"VirtualizedControlPlane site/prod": "{metadata: {uid: prod}, spec: {replicas: 3, " + spec + "}, status: {members: " + members + "}}"}
+}
+
 func problems(r report) report { return r.With(failed, warning, preflight.NotChecked) }
 
 func checksOf(r report) []preflight.Check {
@@ -71,6 +76,8 @@ func TestSoundInstallationsPass(t *testing.T) {
 	ca, _ := certificatePEM("our CA", year)
 	for name, changes := range map[string]objects{
 		"base":                      {},
+		"connected control plane":   installedPlane("health: {target: {secretName: s}}"),
+		"etcd-health is accepted":   installedPlane("acceptedRules: [etcd-health]"),
 		"server only":               serverOnly,
 		"per-namespace RBAC":        perNamespace,
 		"consoles":                  withConsoles,
@@ -150,6 +157,16 @@ var faults = map[preflight.Check]map[string]fault{
 		"unavailable": {objects{controllerKey: "status: {availableReplicas: 0}"}, failed, "kubevirt-redfish-controller has 0 of 2"},
 		"absent":      {objects{controllerKey: gone, "VirtualizedControlPlane site/prod": "{}"}, failed, "site/prod.*controller.enabled"},
 		"unmanaged":   {narrow().and(objects{"VirtualizedControlPlane other/prod": "{}"}), warning, "does not manage the control planes in namespace other"},
+	},
+	"connections": {
+		"installed": {installedPlane(""), warning, "in namespace site, prod is not connected.*connect prod -n site.*acceptedRules"},
+		"the Secret has never existed": {installedPlane("health: {target: {secretName: s}}").and(objects{
+			"VirtualMachine site/prod-0": `metadata: {labels: {vcp-cluster: prod}, annotations: {kubevirt-redfish.io/target-health: '{"v":1,"notConnected":true}'},
+			  ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: prod, uid: prod, controller: true}]}`,
+		}), warning, "prod is not connected"},
+	},
+	"reset-protection": {
+		"stored default": {installedPlane("acceptedRules: [etcd-health], bmc: {resetProtection: Warn}"), warning, `site/prod.*kubectl patch vcp prod -n site.*"resetProtection":null`},
 	},
 	"policies": {
 		"absent":              {objects{policyKind + " /" + importerRole: gone}, warning, "do not exist.*: kubevirt-redfish-importer\\. with Helm"},
@@ -340,13 +357,13 @@ func TestUnreachableGuardFails(t *testing.T) {
 var needs = map[string][]preflight.Check{
 	"Deployment": {
 		"server", "controller", "version", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
-		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "ca-bundles", "unverified-https",
+		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "ca-bundles", "unverified-https",
 	},
 	"Secret":                  {"configuration", "chassis", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
 	"SubjectAccessReview":     {"server-rbac", "controller-rbac", "server-scope", "controller-scope"},
 	"RoleBinding":             {"server-scope", "controller-scope"},
 	policyKind:                {"policies"},
-	"VirtualizedControlPlane": {"server-rbac", "server-scope", "controller-scope", "storage"},
+	"VirtualizedControlPlane": {"server-rbac", "server-scope", "controller-scope", "storage", "connections", "reset-protection"},
 	"VirtualMachine":          {"chassis"},
 	"Route":                   {"exposure", "bmc-url", "certificate"},
 	"KubeVirt":                {"kubevirt"},

@@ -53,7 +53,7 @@ type installation struct {
 	exposure      install.Exposure
 	exposureErr   error
 	// planes are the VirtualizedControlPlanes. The server exposes their members even without a chassis.
-	planes    []metav1.PartialObjectMetadata
+	planes    []v1alpha1.VirtualizedControlPlane
 	planesErr error
 	// bindings are the RoleBindings of all namespaces.
 	bindings    []rbacv1.RoleBinding
@@ -88,7 +88,7 @@ func readInstallation(ctx context.Context, c client.Client, namespace string, no
 	if in.platform, err = preflight.ReadPlatform(ctx, c); err != nil {
 		return nil, err
 	}
-	in.planes, in.planesErr = in.listMetadata(ctx, v1alpha1.GroupVersion.WithKind("VirtualizedControlPlaneList"), "")
+	in.planes, in.planesErr = in.listPlanes(ctx)
 	var bindings rbacv1.RoleBindingList
 	in.bindingsErr = c.List(ctx, &bindings)
 	in.bindings = bindings.Items
@@ -120,8 +120,17 @@ func (in *installation) listMetadata(ctx context.Context, kind schema.GroupVersi
 	return list.Items, nil
 }
 
+// listPlanes returns none if the cluster lacks the CRD.
+func (in *installation) listPlanes(ctx context.Context) ([]v1alpha1.VirtualizedControlPlane, error) {
+	var list v1alpha1.VirtualizedControlPlaneList
+	if err := in.client.List(ctx, &list); err != nil && !isAbsent(err) {
+		return nil, err
+	}
+	return list.Items, nil
+}
+
 func (in *installation) planeNamespaces() []string {
-	return distinct(in.planes, func(plane metav1.PartialObjectMetadata) string { return plane.Namespace })
+	return distinct(in.planes, func(plane v1alpha1.VirtualizedControlPlane) string { return plane.Namespace })
 }
 
 // controllerNamespaces returns nothing if there is no controller, or if it is not limited.
