@@ -36,6 +36,15 @@ func (e *env) waitDenied(member, reason string) {
 	})
 }
 
+// waitAdmitted waits until the guard allows the member's eviction. A dry run does not get past a PDB that requires all members.
+func (e *env) waitAdmitted(member string) {
+	e.Helper()
+	e.eventually("the guard admits "+member, func() bool {
+		err := e.evict(member, "All")
+		return err == nil || strings.Contains(err.Error(), deniedByPDB)
+	})
+}
+
 func (e *env) waitEvictable(member string) {
 	e.Helper()
 	e.eventually(member+" can be evicted", func() bool { return e.evict(member, "All") == nil })
@@ -136,7 +145,7 @@ func TestOnlyUnhealthyEtcdMemberCanBeEvicted(t *testing.T) {
 	target.Report(harness.OpenShiftState{UnhealthyEtcd: "cp-1"})
 	p.waitCondition(v1alpha1.Degraded, "True", "MemberUnhealthy")
 	e.waitDenied("cp-0", "member cp-1 of cp is unhealthy: target cluster reports its etcd member as unavailable")
-	e.waitEvictable("cp-1")
+	e.waitAdmitted("cp-1")
 
 	target.Close()
 	e.waitDenied("cp-1", "target API server is unreachable")

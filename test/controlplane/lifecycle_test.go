@@ -46,7 +46,11 @@ func TestTheMinimalExampleBecomesAnInstalledControlPlane(t *testing.T) {
 	require.ElementsMatch(t, hosts, strings.Split(p.waitCondition(v1alpha1.Placed, "True", "Placed"), ", "))
 	p.waitCondition(v1alpha1.Installing, "False", "Installed")
 	p.waitCondition(v1alpha1.Compliant, "True", "NoFindings")
-	require.Equal(t, intstr.FromInt(2), *p.pdb().Spec.MinAvailable)
+	p.waitCondition(v1alpha1.Drainable, "False", "TargetClusterNotConnected")
+	p.waitMinAvailable(3)
+	p.patchSpec("acceptedRules: [etcd-health]")
+	p.waitCondition(v1alpha1.Drainable, "True", "NoMemberBlocked")
+	p.waitMinAvailable(2)
 	require.EqualValues(t, 1, p.object().Status.DisruptionsAllowed)
 	for _, m := range p.object().Status.Members {
 		require.True(t, m.GuestAgent && m.Installed && m.ReadySince != nil && len(m.Addresses) == 1, "%+v", m)

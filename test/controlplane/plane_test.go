@@ -48,9 +48,10 @@ func (e *env) manifest(name string, parts ...string) string {
 	return fmt.Sprintf("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, spec: %s}", name, spec)
 }
 
+// createPlane lets drains go on without a target cluster, unless parts set acceptedRules.
 func (e *env) createPlane(name string, parts ...string) plane {
 	e.Helper()
-	e.create("%s", e.manifest(name, parts...))
+	e.create("%s", e.manifest(name, append([]string{"acceptedRules: [etcd-health]"}, parts...)...))
 	return plane{e, name}
 }
 
@@ -86,11 +87,14 @@ func (p plane) waitCondition(kind string, status metav1.ConditionStatus, reason 
 	return c.Message
 }
 
-// waitHealthy waits until both the status and the PDB count all members as healthy.
+// waitHealthy waits until both the status and the PDB count all members as healthy, and the PDB lets one go if the guard does.
 func (p plane) waitHealthy() {
 	p.Helper()
 	p.waitCondition(v1alpha1.Available, "True", "Healthy")
-	p.eventually("the PDB counts all members", func() bool { return p.pdb().Status.CurrentHealthy == p.object().Spec.Replicas })
+	p.eventually("the PDB counts all members", func() bool {
+		o, pdb := p.object(), p.pdb()
+		return pdb.Status.CurrentHealthy == o.Spec.Replicas && pdb.Status.DisruptionsAllowed >= o.Status.DisruptionsAllowed
+	})
 }
 
 func (p plane) waitPhase(index int, phase v1alpha1.MemberPhase) v1alpha1.MemberStatus {

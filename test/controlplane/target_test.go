@@ -34,7 +34,7 @@ func TestEvictionWaitsWhileTargetUpdatesItself(t *testing.T) {
 	target.Report(harness.OpenShiftState{Cordoned: true, MachineConfigState: "Working"})
 	e.waitDenied("cp-1", "member cp-0 of cp is healthy, but the machine-config operator is updating its node")
 	require.Contains(t, e.run(3, "check-drain", p.host(1)), "machine-config operator is updating")
-	require.NoError(t, e.evict("cp-0", "All"), "it is going down in any case")
+	e.waitDenied("cp-0", "wait until the target cluster has finished its update")
 
 	target.Report(harness.OpenShiftState{NewRevision: true})
 	e.waitDenied("cp-0", "rolling out an etcd revision")
