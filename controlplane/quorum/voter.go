@@ -59,7 +59,7 @@ func (g *Group) voterBlocker(m *Member) *blocker {
 		return nil
 	}
 	reason := v1alpha1.ReasonEtcdVoterUnavailable
-	if g.OtherNodes.Blocker.Cause == problem.OtherVoterUpdating {
+	if cause := g.OtherNodes.Blocker.Cause; cause == problem.OtherVoterUpdating || cause == problem.TargetNodeDegraded {
 		reason = v1alpha1.ReasonTargetClusterUpdating
 	}
 	return g.blockedBy(reason, g.OtherNodes.Blocker)
