@@ -50,10 +50,7 @@ func (c *Cluster) checkNode(host string) problem.Problem {
 	if !c.Hosts.Ready(host) {
 		return problem.New(problem.NodeNotReady, host+" is not ready, so its pods cannot terminate", c.Hosts.FreeMembers(host))
 	}
-	if holder := c.otherOperator(host); holder != "" {
-		return problem.New(problem.NodeBusy, holder+" is working on "+host, "wait until it has finished")
-	}
-	return problem.None
+	return c.checkOtherOperator(host)
 }
 
 // checkGroup returns why a control plane cannot spare the nodes.

@@ -64,7 +64,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 			drained(s)
 			setPeerPhase(s, "Off")
 		}},
-		": host-0 stays cordoned while the machine-config operator is working on it":                     {returning, func(s *state) { s.Hosts["host-0"].Annotations[machineConfigState] = "Working" }},
+		": host-0 stays cordoned while the machine-config operator is working on it":                     {returning, func(s *state) { s.Hosts["host-0"].Annotations[mco+"state"] = "Working" }},
 		": host-0 is still cordoned externally, and member prod-0 of prod is pending; uncordon the node": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
 		"Running/Done: host-0 is done": {returning, func(s *state) {
 			drained(s)

@@ -15,6 +15,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -26,12 +28,8 @@ type Others struct {
 	Warnings []string
 }
 
-const (
-	// leaseNamespace is where the medik8s maintenance and remediation operators hold a Lease node-NAME.
-	leaseNamespace = "medik8s-leases"
-	// machineConfigState is "Working" on a node that OpenShift's machine-config operator updates.
-	machineConfigState = "machineconfiguration.openshift.io/state"
-)
+// leaseNamespace is where the medik8s maintenance and remediation operators hold a Lease node-NAME.
+const leaseNamespace = "medik8s-leases"
 
 // ReadOthers makes two list calls. It ignores missing kinds and turns a denied permission into a warning.
 func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, error) {
@@ -82,8 +80,28 @@ func maxUnavailable(pool map[string]any) int {
 
 // otherOperator returns who else has the node under maintenance, or "".
 func (c *Cluster) otherOperator(host string) string {
-	if node := c.Hosts[host]; node != nil && node.Annotations[machineConfigState] == "Working" {
+	if c.machineConfigUpdate(host) != nodedrain.NoUpdate {
 		return "the machine-config operator"
 	}
 	return c.Others.Leases[host]
+}
+
+func (c *Cluster) machineConfigUpdate(host string) nodedrain.MachineConfigUpdate {
+	if c.Hosts[host] == nil {
+		return nodedrain.NoUpdate
+	}
+	return nodedrain.MachineConfigUpdateOf(c.Hosts[host].Annotations)
+}
+
+// checkOtherOperator finds a problem if somebody else has the node under maintenance.
+func (c *Cluster) checkOtherOperator(host string) problem.Problem {
+	holder := c.otherOperator(host)
+	if holder == "" {
+		return problem.None
+	}
+	detail := holder + " is working on " + host
+	if c.machineConfigUpdate(host) == nodedrain.UpdateDegraded {
+		return problem.New(problem.NodeBusy, detail+", which is Degraded", "repair the error that the node's MachineConfigPool reports")
+	}
+	return problem.New(problem.NodeBusy, detail, "wait until it has finished")
 }
