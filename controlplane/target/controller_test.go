@@ -106,7 +106,6 @@ func (s *testEnv) startFirstMember(uid types.UID) {
 }
 
 func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
-	const mco = "machineconfiguration.openshift.io/"
 	revision := strings.Replace(openShift["cluster"], "[", "[{type: NodeInstallerProgressing, status: 'True'}, ", 1)
 	for name, c := range map[string]struct {
 		target   responses
@@ -124,7 +123,7 @@ func TestUpdateInTargetIsReportedWithoutAffectingHealth(t *testing.T) {
 			s.target = c.target
 			for i, v := range s.verdicts() {
 				require.Equal(t, c.updating[i], v.Updating != "", "member %d", i)
-				v.Updating = ""
+				v.Updating, v.MachineConfig = "", ""
 				require.Equal(t, before[i], v, "nothing else changes, or the stabilization period would start again")
 			}
 		})

@@ -11,10 +11,7 @@ type item struct {
 		Name string
 		// The timestamps are text in UTC, which sorts by time.
 		CreationTimestamp, DeletionTimestamp string
-		Annotations                          machineConfig
-		Labels                               struct {
-			Hostname string `json:"kubernetes.io/hostname"`
-		}
+		Annotations, Labels                  map[string]string
 	}
 	Data map[string]string
 	Spec struct {
@@ -31,13 +28,6 @@ type item struct {
 		Addresses  []struct{ Address string }
 		NodeInfo   struct{ SystemUUID, BootID, OSImage string }
 	}
-}
-
-// machineConfig holds the node annotations of OpenShift's machine-config operator.
-type machineConfig struct {
-	State   string `json:"machineconfiguration.openshift.io/state"`
-	Current string `json:"machineconfiguration.openshift.io/currentConfig"`
-	Desired string `json:"machineconfiguration.openshift.io/desiredConfig"`
 }
 
 type container struct{ ReadinessProbe *struct{} }

@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
-// judgeOtherNodes checks the control plane Nodes that belong to none of these members as it would a member's.
+// judgeOtherNodes checks the Nodes that run etcd and belong to none of these members as it would a member's.
 func (s *snapshot) judgeOtherNodes(plane string, members []machine, check func(*heartbeat) liveness) quorum.OtherNodes {
 	var memberNodes []*item
 	for _, m := range members {
@@ -20,7 +20,7 @@ func (s *snapshot) judgeOtherNodes(plane string, members []machine, check func(*
 	var worstVoter severity
 	for i := range s.nodes.Items {
 		node := &s.nodes.Items[i]
-		if slices.Contains(memberNodes, node) {
+		if slices.Contains(memberNodes, node) || !s.runsEtcd(node) {
 			continue
 		}
 		name := describeNode(node)
@@ -62,8 +62,12 @@ func (s *snapshot) voterProblem(node *item, r result) problem.Problem {
 	if r.severity != passed {
 		return problem.New(problem.OtherVoterUnknown, r.problem.Detail, r.problem.Remedy)
 	}
-	if updating := s.updating(node); updating != "" {
-		return problem.New(problem.OtherVoterUpdating, updating, "wait until the target cluster has finished its update")
+	update := s.updateOf(node)
+	if update.machineConfig == quorum.MachineConfigDegraded {
+		return problem.New(problem.TargetNodeDegraded, update.reason, "repair the error that the MachineConfigPool "+machineConfigPool(node)+" reports there")
+	}
+	if update.reason != "" {
+		return problem.New(problem.OtherVoterUpdating, update.reason, "wait until the target cluster has finished its update")
 	}
 	return problem.None
 }

@@ -6,11 +6,16 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // withoutNodes says which clusters cannot be checked.
 const withoutNodes = "each member needs a node with the role control-plane, which the controllers of k0s lack by default"
+
+// withoutEtcd completes a sentence about a member. The quorum rule counts each member as a vote.
+const withoutEtcd = "runs no etcd, because its node in the target cluster lacks the role etcd that other nodes have"
 
 // voterCondition is on the nodes of k3s and RKE2 that run etcd.
 const voterCondition = "EtcdIsVoter"
@@ -25,6 +30,11 @@ func (s *snapshot) signals(name string, node *item) []signal {
 	if node == nil {
 		p := problem.New(problem.TargetNodeMissing, "not a control plane node of the target cluster", "")
 		return []signal{{result: result{fault, p}}}
+	}
+	if !s.runsEtcd(node) {
+		p := problem.New(problem.EtcdVoterConditionFalse, "it "+withoutEtcd,
+			"unless it is still joining, enable etcd on it, or disconnect the control plane and accept the rule etcd-health")
+		return []signal{{result: result{inconclusive, p}}}
 	}
 	voter := node.condition(voterCondition).Status
 	notVoting := faultIf(voter != "" && voter != "True",
@@ -53,14 +63,19 @@ func (s *snapshot) showsEtcd() bool {
 		return node.condition(voterCondition).Status != "" || strings.HasPrefix(node.Status.NodeInfo.OSImage, "Talos ")
 	}
 	byNode, _ := s.apiServerRenewals()
-	// A Node that is not ready fails anyway, and its Lease expires after an hour.
-	withoutLease := 0
+	withoutLease, withoutSignal := 0, 0
 	for i := range s.nodes.Items {
-		if _, hasLease := byNode[s.nodes.Items[i].Metadata.Name]; !hasLease && s.nodes.Items[i].isReady() {
+		node := &s.nodes.Items[i]
+		_, hasLease := byNode[node.Metadata.Name]
+		switch {
+		case !node.isReady(): // it fails anyway, and its Lease expires after an hour
+		case !node.runsOnlyEtcd() && !hasLease:
 			withoutLease++
+		case node.runsOnlyEtcd() && node.condition(voterCondition).Status == "":
+			withoutSignal++
 		}
 	}
-	tellsServersApart := len(byNode) > 0 && withoutLease <= 1
+	tellsServersApart := len(byNode) > 0 && withoutLease <= 1 && withoutSignal == 0
 	return slices.ContainsFunc(s.pods.Items, hasProbe) || tellsServersApart && slices.ContainsFunc(s.nodes.Items, usesOwnEtcd)
 }
 
@@ -80,11 +95,11 @@ func (s *snapshot) kubelet(name string, node *item) *heartbeat {
 	return heartbeatOf("kubelet of "+name, s.nodeLeases[node.Metadata.Name], result{inconclusive, silence})
 }
 
-// apiServer returns nil unless the cluster's API servers have Leases that name their nodes. With kubeadm, k3s, RKE2 and Talos,
-// an API server uses only the etcd on its node, so each renewal is a write through that etcd.
+// apiServer returns nil unless the node runs an API server, and the cluster's have Leases that name their nodes. With kubeadm,
+// k3s, RKE2 and Talos, an API server uses only the etcd on its node, so each renewal is a write through that etcd.
 func (s *snapshot) apiServer(name string, node *item) *heartbeat {
 	byNode, others := s.apiServerRenewals()
-	if len(byNode) == 0 {
+	if len(byNode) == 0 || node.runsOnlyEtcd() {
 		return nil
 	}
 	return &heartbeat{
@@ -99,8 +114,9 @@ func (s *snapshot) apiServerRenewals() (byNode map[string]string, others string)
 	byNode = map[string]string{}
 	for i := range s.apiServerLeases.Items {
 		lease := &s.apiServerLeases.Items[i]
+		hostname := lease.Metadata.Labels[corev1.LabelHostname]
 		var name string
-		if n := slices.IndexFunc(s.nodes.Items, func(node item) bool { return isSameHost(lease.Metadata.Labels.Hostname, node.Metadata.Name) }); n >= 0 {
+		if n := slices.IndexFunc(s.nodes.Items, func(node item) bool { return isSameHost(hostname, node.Metadata.Name) }); n >= 0 {
 			name = s.nodes.Items[n].Metadata.Name
 		}
 		byNode[name] += fmt.Sprintf("%.64s", lease.Spec.RenewTime)

@@ -11,12 +11,13 @@ import (
 
 // snapshot is the state of a target whose API server is ready.
 type snapshot struct {
+	// nodes are those that run an API server, etcd or both.
 	nodes struct{ Items []item }
 	// pods are those of etcd, if it runs in pods.
 	pods struct{ Items []item }
 	// guardPods probe the etcd of their node on OpenShift.
 	guardPods struct{ Items []item }
-	// nodeLeases has an entry for each node, which is empty if its Lease is missing. It is nil without permission.
+	// nodeLeases has an entry for each node that runs etcd, which is empty if its Lease is missing. It is nil without permission.
 	nodeLeases map[string]*item
 	// apiServerLeases are not read on OpenShift.
 	apiServerLeases struct{ Items []item }
@@ -33,7 +34,7 @@ var errTooManyMembers = &queryError{text: "target cluster reports too many membe
 
 const leasesIn = "/apis/coordination.k8s.io/v1/namespaces/"
 
-// readState makes five to eight requests, and one for each control plane node.
+// readState makes seven to nine requests, and one for each node that runs etcd.
 func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
@@ -42,7 +43,7 @@ func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
 		return nil, err
 	}
 	var s snapshot
-	for _, read := range []func(context.Context, *snapshot) error{c.readNodes, c.readNodeLeases, c.readEtcd} {
+	for _, read := range []func(context.Context, *snapshot) error{c.readEtcd, c.readNodes, c.readNodeLeases} {
 		if err := read(ctx, &s); err != nil {
 			return nil, err
 		}
@@ -60,19 +61,14 @@ func (s *snapshot) isTooLarge() bool {
 	return members > maxMembers || hasLongMessage || hasManyLeases
 }
 
-func (c *cluster) readNodes(ctx context.Context, s *snapshot) error {
-	const withRole = "/api/v1/nodes?labelSelector=node-role.kubernetes.io%2F"
-	if err := c.get(ctx, withRole+"control-plane", &s.nodes); err != nil || len(s.nodes.Items) > 0 {
-		return err
-	}
-	return c.get(ctx, withRole+"master", &s.nodes)
-}
-
 // readNodeLeases asks for each Lease by name, because a list would include those of all workers. The name is in the query,
 // which errors do not quote.
 func (c *cluster) readNodeLeases(ctx context.Context, s *snapshot) error {
 	leases := map[string]*item{}
 	for i := range s.nodes.Items {
+		if !s.runsEtcd(&s.nodes.Items[i]) {
+			continue
+		}
 		name := s.nodes.Items[i].Metadata.Name
 		var found struct{ Items [1]item }
 		err := c.get(ctx, leasesIn+"kube-node-lease/leases?fieldSelector="+url.QueryEscape("metadata.name="+name), &found)
@@ -139,23 +135,6 @@ func supersedes(node, other *item) bool {
 		return node.isReady()
 	}
 	return node.Metadata.CreationTimestamp > other.Metadata.CreationTimestamp
-}
-
-// updating returns why the target cluster may be about to take the node down, or "". An etcd revision restarts one
-// member after another, so it applies to all.
-func (s *snapshot) updating(node *item) string {
-	switch {
-	case node == nil:
-		return ""
-	case node.Metadata.Annotations.State == "Working" || node.Metadata.Annotations.Desired != node.Metadata.Annotations.Current:
-		return "the machine-config operator is updating its node in the target cluster"
-	case node.Spec.Unschedulable:
-		return "its node in the target cluster is cordoned"
-	case s.etcd.condition("NodeInstallerProgressing").Status == "True":
-		return "the target cluster is rolling out an etcd revision"
-	default:
-		return ""
-	}
 }
 
 // bootID returns the boot ID of the member's node, or "". It is truncated because it is stored.

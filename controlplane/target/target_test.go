@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -35,7 +36,21 @@ func (rs responses) to(r *http.Request) string {
 	if r.URL.Query().Get("labelSelector") == "app=guard" {
 		body = cmp.Or(rs["guard pods"], "{}")
 	}
+	if role, ok := strings.CutPrefix(r.URL.Query().Get("labelSelector"), rolePrefix); ok {
+		body = selectRole(body, role)
+	}
 	return strings.ReplaceAll(body, "NOW", "t"+rand.Text())
+}
+
+// selectRole filters a list with one Node in each line. A Node without any role stands for a control plane node.
+func selectRole(nodes, role string) string {
+	lacksRole := func(line string) bool {
+		if !strings.Contains(line, rolePrefix) {
+			return strings.HasPrefix(line, "- ") && role != "control-plane"
+		}
+		return !strings.Contains(line, rolePrefix+role+":")
+	}
+	return strings.Join(slices.DeleteFunc(strings.Split(nodes, "\n"), lacksRole), "\n")
 }
 
 func (rs responses) with(name, body string) responses {

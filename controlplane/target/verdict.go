@@ -63,7 +63,8 @@ func (p *poll) describe(member *quorum.Member, v *quorum.Verdict) {
 		v.Problem = f.problem
 		v.Inconclusive = f.severity == pending || f.severity == inconclusive
 	}
-	v.Updating = p.state.updating(p.state.findNode(m))
+	update := p.state.updateOf(p.state.findNode(m))
+	v.Updating, v.MachineConfig = update.reason, update.machineConfig
 	v.OtherNodes = p.otherNodes
 	v.BootID = p.state.bootID(m)
 	v.NodesOnly = !p.state.showsEtcd()

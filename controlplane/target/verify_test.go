@@ -12,6 +12,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
+// verify checks a target for the control plane prod.
+func verify(t *testing.T, target responses) error {
+	t.Helper()
+	config, err := clientcmd.RESTConfigFromKubeConfig(serve(t, &target))
+	require.NoError(t, err)
+	client, err := rest.HTTPClientFor(config)
+	require.NoError(t, err)
+	return Verify(t.Context(), config.Host, client, quorum.Observe(fixture.ControlPlane("cp"), fixture.Started))
+}
+
 func TestVerifyRejectsOtherClusters(t *testing.T) {
 	group := quorum.Observe(fixture.ControlPlane("cp"), fixture.Started)
 	node := func(name, uuid string) string {
@@ -26,11 +36,7 @@ func TestVerifyRejectsOtherClusters(t *testing.T) {
 		"another node":             {node("prod-0", "") + node("master-1", ""), `node "master-1" is not a member`},
 		"hosted control plane":     {"", "no control plane nodes"},
 	} {
-		config, err := clientcmd.RESTConfigFromKubeConfig(serve(t, new(openShift.with("nodes", "items:"+c.nodes))))
-		require.NoError(t, err)
-		client, err := rest.HTTPClientFor(config)
-		require.NoError(t, err)
-		if err = Verify(t.Context(), config.Host, client, group); c.want == "" {
+		if err := verify(t, openShift.with("nodes", "items:"+c.nodes)); c.want == "" {
 			require.NoError(t, err, name)
 		} else {
 			require.ErrorContains(t, err, c.want, name)

@@ -62,20 +62,28 @@ type OpenShiftState struct {
 	Unauthorized, NewRevision bool
 	// UnhealthyEtcd names a node.
 	UnhealthyEtcd string
-	// These describe cp-0.
+	// These describe cp-0. With any MachineConfigState but Done, it has a new configuration to apply.
 	Cordoned                   bool
 	MachineConfigState, BootID string
 }
 
+func (s OpenShiftState) machineConfig() string {
+	desired := "new"
+	if s.MachineConfigState == "" || s.MachineConfigState == "Done" {
+		desired = "old"
+	}
+	return fmt.Sprintf("%[1]s/state: %[2]q, %[1]s/currentConfig: old, %[1]s/desiredConfig: %[3]s", "machineconfiguration.openshift.io", s.MachineConfigState, desired)
+}
+
 func (s OpenShiftState) response(name string) string {
-	const node = `{metadata: {name: cp-%d, annotations: {machineconfiguration.openshift.io/state: %q}}, spec: {unschedulable: %t},
+	const node = `{metadata: {name: cp-%d, annotations: {%s}}, spec: {unschedulable: %t},
   status: {nodeInfo: {bootID: %q}, conditions: [{type: Ready, status: "True"}], addresses: [{address: 192.0.2.%[1]d}]}},`
 	members := "3 members are available"
 	if s.UnhealthyEtcd != "" {
 		members = "2 of 3 members are available, " + s.UnhealthyEtcd + " is unhealthy"
 	}
 	return map[string]string{
-		"nodes": "items: [" + fmt.Sprintf(node, 0, s.MachineConfigState, s.Cordoned, s.BootID) + fmt.Sprintf(node, 1, "", false, "") + fmt.Sprintf(node, 2, "", false, "") + "]",
+		"nodes": "items: [" + fmt.Sprintf(node, 0, s.machineConfig(), s.Cordoned, s.BootID) + fmt.Sprintf(node, 1, "", false, "") + fmt.Sprintf(node, 2, "", false, "") + "]",
 		"cluster": fmt.Sprintf(`{metadata: {name: cluster}, status: {conditions: [{type: EtcdMembersAvailable, status: "True", message: %q},
   {type: NodeInstallerProgressing, status: %q}]}}`, members, map[bool]string{false: "False", true: "True"}[s.NewRevision]),
 		"etcd-endpoints": "data: {a: 192.0.2.0, b: 192.0.2.1, c: 192.0.2.2}",
