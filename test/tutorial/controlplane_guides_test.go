@@ -87,6 +87,8 @@ func (h hosting) followMaintain() {
 	h.createPlane()
 	h.follow(Guide{
 		Watch: []string{"kubectl drain node-2", "--follow"},
+		// The controller runs here, so the PDB may have that value already.
+		Ignore: regexp.MustCompile(generated.String() + `|patched.*`),
 		Before: map[string]func(){
 			"kubectl drain node-2": func() { h.awaitReason("Placed", "AwaitingHost") },
 			"maintain node-1": func() {
