@@ -28,6 +28,7 @@ spec:
     timeoutSeconds: 10
     failureThreshold: 6
   health: {stabilization: 5s}
+  acceptedRules: [etcd-health] # the guests run etcd, but no Kubernetes to connect
   bmc: {url: %q}
 `
 

@@ -41,7 +41,8 @@ func (h hosting) followCreate() {
 	h.run(`echo '  health: {stabilization: 1s}' >> prod.yaml`)
 	h.follow(Guide{Ignore: anyMember, Before: map[string]func(){
 		"connect prod": func() {
-			h.awaitHealthy()
+			h.await("healthyMembers", "3")
+			h.awaitReason("Drainable", "TargetClusterNotConnected")
 			h.startTarget()
 		},
 	}})
@@ -126,7 +127,11 @@ func (h hosting) followAdopt() {
 	h.run(`for vm in vm-{1,2,3}; do sed s/NAME/$vm/ testdata/unmanaged-vm.yaml | kubectl create -n cp1 -f -; done`)
 	h.startInOrder("vm-1", "vm-2", "vm-3")
 	h.run(`kubectl wait vmi -n cp1 --all --for=condition=AgentConnected --timeout=5m`)
-	h.follow(Guide{Before: map[string]func(){"rolling-restart": h.awaitHealthy}})
+	h.follow(Guide{Before: map[string]func(){"rolling-restart": func() {
+		h.awaitReason("Drainable", "TargetClusterNotConnected")
+		h.run(`kubectl patch vcp prod -n cp1 --type=merge -p 'spec: {acceptedRules: [etcd-health]}'`) // in place of connect
+		h.awaitHealthy()
+	}}})
 	h.run(`kubevirt-redfish lint -n cp1`)
 }
 

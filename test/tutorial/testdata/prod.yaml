@@ -5,3 +5,4 @@ metadata: {name: prod}
 spec:
   networks: [{name: machines}] # the pod network, because a simulated guest gets a new address at each start
   health: {stabilization: 1s}
+  acceptedRules: [etcd-health] # in place of a connected target cluster
