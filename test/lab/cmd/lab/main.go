@@ -21,6 +21,7 @@ const usage = `usage: lab COMMAND [flags]
   up         build, start a lab and print the path of its kubeconfig
   status     show the programs of a lab; fails if one has exited
   down       stop a lab
+  restart    kill the first kube-apiserver and wait until it is ready again
   apiserver  add a second kube-apiserver and print the path of its kubeconfig
   freeze     cut the second kube-apiserver off from etcd
   thaw       undo freeze
@@ -35,7 +36,7 @@ func main() {
 	slog.SetDefault(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	commands := map[string]func(context.Context, []string) error{
 		"build": build, "up": up, "status": status, "down": down, "deploy": deploy, "exec": execute,
-		"apiserver": apiserver, "freeze": freeze, "thaw": thaw, "clone": clone,
+		"restart": restart, "apiserver": apiserver, "freeze": freeze, "thaw": thaw, "clone": clone,
 	}
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprint(os.Stderr, usage)
