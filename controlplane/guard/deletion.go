@@ -18,9 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// deletionGuard refuses to delete a protected control plane, its namespace, and a CRD or RoleBinding that is in use. It
-// passes other requests to next. If the webhook is unreachable, the control plane's finalizer still keeps the members,
-// unless their namespace is deleted.
+// deletionGuard refuses to delete the namespace of a protected control plane, and a CRD or RoleBinding that is in use. It
+// passes other requests to next.
 type deletionGuard struct {
 	cache, live client.Reader
 	logger      *slog.Logger
@@ -31,9 +30,6 @@ type deletionGuard struct {
 // deleted holds what the guard reads of the object. The request has no name if a whole collection is deleted.
 type deleted struct {
 	Metadata metav1.ObjectMeta `json:"metadata"`
-	Spec     struct {
-		DeletionProtection bool `json:"deletionProtection"`
-	} `json:"spec"`
 }
 
 // Handle implements [admission.Handler].
@@ -64,8 +60,6 @@ func (g *deletionGuard) refusal(ctx context.Context, request admission.Request) 
 	switch {
 	case o.Metadata.DeletionTimestamp != nil: // too late to refuse
 		return "", nil
-	case o.Spec.DeletionProtection:
-		return g.protectedRefusal(ctx, o.Metadata.Namespace)
 	case request.Resource.Resource == "namespaces":
 		return g.namespaceRefusal(ctx, o.Metadata.Name)
 	case request.Resource.Resource == "rolebindings":
@@ -77,15 +71,6 @@ func (g *deletionGuard) refusal(ctx context.Context, request admission.Request) 
 	default:
 		return "", nil
 	}
-}
-
-// protectedRefusal lets a terminating namespace finish: its VMs are deleted either way.
-func (g *deletionGuard) protectedRefusal(ctx context.Context, namespace string) (string, error) {
-	var n corev1.Namespace
-	if err := g.live.Get(ctx, client.ObjectKey{Name: namespace}, &n); err != nil || n.DeletionTimestamp != nil {
-		return "", err
-	}
-	return "spec.deletionProtection is set; set it to false first", nil
 }
 
 // namespaceRefusal asks the cache first, so that a failing API call blocks only namespaces that have a control plane.

@@ -22,16 +22,13 @@ import (
 
 func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 	const (
-		planes, crds   = "virtualizedcontrolplanes", "customresourcedefinitions"
-		protected      = `{"metadata": {"namespace": "cp1"}, "spec": {"deletionProtection": true}}`
+		crds           = "customresourcedefinitions"
 		planeCRD       = `{"metadata": {"name": "virtualizedcontrolplanes.kubevirt-redfish.io"}}`
 		maintenanceCRD = `{"metadata": {"name": "hostmaintenances.kubevirt-redfish.io"}}`
 		site           = `{"metadata": {"name": "cp1"}, "spec": {"finalizers": ["kubernetes"]}}`
 	)
 	protectedPlane := fixture.ControlPlane("cp1").Plane
 	protectedPlane.Spec.DeletionProtection = true
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}}
-	terminating := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", DeletionTimestamp: new(metav1.Now()), Finalizers: []string{"a"}}}
 	maintenance := func(phase v1alpha1.MaintenancePhase, finalizers ...string) client.Object {
 		return &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: "m", Finalizers: finalizers}, Status: v1alpha1.HostMaintenanceStatus{Phase: phase}}
 	}
@@ -40,11 +37,7 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 		existing         client.Object
 		refusal          string
 	}{
-		"protected":              {planes, protected, namespace, "deletionProtection is set"},
-		"unprotected":            {planes, `{"metadata": {"namespace": "cp1"}}`, namespace, ""},
-		"terminating namespace":  {planes, protected, terminating, ""},
-		"unreadable namespace":   {planes, protected, fixture.Host(0), "try again"},
-		"malformed":              {planes, "{", namespace, "try again"},
+		"malformed":              {crds, "{", fixture.Host(0), "try again"},
 		"namespace, protected":   {"namespaces", site, protectedPlane, "VirtualizedControlPlane prod has spec.deletionProtection"},
 		"namespace, unprotected": {"namespaces", site, fixture.ControlPlane("cp1").Plane, ""},
 		"another namespace":      {"namespaces", `{"metadata": {"name": "cp2"}}`, protectedPlane, ""},

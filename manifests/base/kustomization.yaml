@@ -11,6 +11,7 @@ resources:
   - controller/secret-policy.yaml
   - controller/claim-policy.yaml
   - controller/source-policy.yaml
+  - controller/deletion-policy.yaml
   - controller/pod-policy.yaml
   - controller/vm-policy.yaml
   - controller/cluster-policy.yaml

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -101,10 +102,30 @@ func TestEveryPolicyDeniesUnlessItIsAuditOnly(t *testing.T) {
 	}
 }
 
+var (
+	deletionPolicies = []string{"kubevirt-redfish-protected-control-planes", "kubevirt-redfish-protected-namespaces"}
+	// alwaysEnforced are the policies that no mutating webhook can make deny a sound request.
+	alwaysEnforced = append([]string{"kubevirt-redfish-maintainer"}, deletionPolicies...)
+)
+
+func TestDeletionProtectionComesAndGoesWithTheController(t *testing.T) {
+	for values, want := range map[string]string{
+		"{}": "Ignore", "controller: {namespaces: [a]}": "Ignore", "controller: {enabled: false}": "absent",
+	} {
+		all := render(t, values)
+		for _, name := range deletionPolicies {
+			require.Equal(t, want, all.get(t, "ValidatingAdmissionPolicy/"+name+" .spec.failurePolicy"), values)
+			for _, kind := range []string{"ValidatingAdmissionPolicy/", "ValidatingAdmissionPolicyBinding/"} {
+				require.NotContains(t, fmt.Sprint(all[kind+name]), "helm.sh/resource-policy", values)
+			}
+		}
+	}
+}
+
 func TestEveryPolicyOfTheServiceAccountsCanBeAuditOnly(t *testing.T) {
 	var names []string
 	for key := range render(t, "namespaces: [a]") {
-		if name, isPolicy := strings.CutPrefix(key, "ValidatingAdmissionPolicy/"); isPolicy && name != "kubevirt-redfish-maintainer" {
+		if name, isPolicy := strings.CutPrefix(key, "ValidatingAdmissionPolicy/"); isPolicy && !slices.Contains(alwaysEnforced, name) {
 			names = append(names, name)
 		}
 	}

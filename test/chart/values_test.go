@@ -288,6 +288,7 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"server: {extraEnv: [{name: KUBEVIRT_REDFISH_CONSOLE_ENABLED, value: 'true'}]}":         "use the value console.enabled",
 		"{networkPolicy: {enabled: false}, controller: {apiServerCIDRs: [192.0.2.0/24]}}":       "has no effect",
 		"server: {extraEnv: [{name: KUBEVIRT_REDFISH_SERVER_TLS_MIN_VERSION, value: '1.2'}]}":   "use the value config.server.tls.min_version",
+		"rbac: {auditOnlyPolicies: [kubevirt-redfish-protected-namespaces]}":                    "auditOnlyPolicies",
 		"rbac: {auditOnlyPolicies: [kubevirt-redfish-volume]}":                                  "kubevirt-redfish-volumes",
 		"admin: {enabled: false}":                                                               "needs a user",
 		"{existingConfigSecret: a, config: {system_id_convention: legacy}}":                     "have no effect",

@@ -107,17 +107,22 @@ func (e *env) cleanUp() {
 	if e.Failed() {
 		e.Log(e.kubectl("get", "vcp,hm,vm", "-o", `jsonpath={range .items[*]}{.metadata.name} {.spec} {.status}{"\n"}{end}`).succeeds(), e.kubectl("get", "nodes,vm,vmi,pods,pdb,pvc", "-o", "wide").succeeds())
 	}
+	unprotect := client.RawPatch(types.MergePatchType, e.json("spec: {deletionProtection: null}"))
 	for _, kind := range []string{"HostMaintenanceList", "VirtualizedControlPlaneList"} {
 		var list unstructured.UnstructuredList
 		list.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(kind))
 		require.NoError(e, e.client.List(e.ctx(), &list))
 		for i := range list.Items {
+			if protected, _, _ := unstructured.NestedBool(list.Items[i].Object, "spec", "deletionProtection"); protected {
+				require.NoError(e, client.IgnoreNotFound(e.client.Patch(e.ctx(), &list.Items[i], unprotect)))
+			}
 			e.remove(&list.Items[i])
 			require.NoError(e, client.IgnoreNotFound(e.client.Patch(e.ctx(), &list.Items[i], client.RawPatch(types.MergePatchType, e.json("metadata: {finalizers: null}")))))
 		}
 	}
 	require.NoError(e, e.client.DeleteAllOf(e.ctx(), &kubevirtv1.VirtualMachine{}, client.InNamespace(e.namespace)))
-	e.remove(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: e.namespace}})
+	e.waitNamespaceUnprotected()
+	e.remove(e.namespaceObject())
 	for _, name := range append([]string{spare}, hosts...) {
 		e.patch(e.node(name), "{spec: {unschedulable: null}, metadata: {labels: {%s: null}, annotations: {%s: null, %s: null, %s: null, %s: null, %s: null}}}",
 			drains.RemediationLabel, drains.ExcludedBy, markers.CordonedBy, markers.Override, markers.ControlPlaneOverrides, guest.KeyNodeDown)

@@ -162,6 +162,7 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	require.True(t, refused.fails())
 	require.Contains(t, refused.Text(), "the CRD is kept because VirtualizedControlPlanes exist (1)")
 	require.Nil(t, p.object().DeletionTimestamp)
+	require.NotContains(t, e.kubectl("get", "validatingadmissionpolicies,validatingadmissionpolicybindings").succeeds(), "-protected-")
 	require.NoError(t, e.evict("cp-0", metav1.DryRunAll), "the PDB must still work")
 	e.kubectl("get", "priorityclass", markers.MemberPriorityClass).succeeds()
 	e.install(baseManifests)
@@ -193,31 +194,6 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 	e.startController()
 	e.createPlane("cp", installedSpec).waitManaged()
 	p.requireRetainKeepsState(state, "background")
-}
-
-func TestDeletionProtection(t *testing.T) {
-	e := newEnv(t)
-	p := e.createHealthyPlane("cp", "{deletionProtection: true, deletionPolicy: Delete}")
-	p.waitManaged()
-	identities := p.identities()
-	require.ErrorContains(t, e.client.Delete(e.ctx(), p.object()), "spec.deletionProtection is set")
-	require.ErrorContains(t, e.client.DeleteAllOf(e.ctx(), p.object(), client.InNamespace(e.namespace)), "spec.deletionProtection is set")
-
-	e.controller.Kill() // the webhook fails open
-	e.remove(p.object())
-	e.startController()
-	e.eventually("the control plane is deleted", func() bool { return p.object().Name == "" })
-	p.waitOwners("Namespace")
-	require.Equal(t, identities, p.identities())
-}
-
-func TestDeletionProtectionCoversTheNamespace(t *testing.T) {
-	e := newEnv(t)
-	p := e.createHealthyPlane("cp", "deletionProtection: true")
-	namespace := get[corev1.Namespace](e, e.namespace)
-	require.ErrorContains(t, e.client.Delete(e.ctx(), namespace), "VirtualizedControlPlane cp has spec.deletionProtection set")
-	p.patchSpec("deletionProtection: false")
-	require.NoError(t, e.client.Delete(e.ctx(), namespace, client.DryRunAll))
 }
 
 func TestControllerCannotChangeOtherSecrets(t *testing.T) {

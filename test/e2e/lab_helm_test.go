@@ -84,6 +84,7 @@ func TestLabHelmInstallUpgradeAndUninstallKeepVMsRunning(t *testing.T) {
 	r.stopPods(t)
 	require.Empty(t, kubectl(t, "get", "deployments,services,serviceaccounts,roles,rolebindings,clusterrolebindings,validatingwebhookconfigurations",
 		"-A", "-l", "app.kubernetes.io/managed-by=Helm", "-o", "name"))
+	require.Empty(t, kubectl(t, "get", "validatingadmissionpolicies,validatingadmissionpolicybindings", "-l", "app.kubernetes.io/managed-by=Helm", "-o", "name"))
 	require.Empty(t, r.planeField(t, ".metadata.deletionTimestamp"))
 	require.Equal(t, running, r.runningVMIs(t))
 

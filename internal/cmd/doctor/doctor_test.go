@@ -173,6 +173,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"unbound":             {objects{policyKind + "Binding /" + importerRole: gone}, warning, "no binding with the action Deny: kubevirt-redfish-importer\\."},
 		"audit only":          {objects{policyKind + "Binding /" + importerRole: "spec: {validationActions: [Warn, Audit]}"}, warning, "rbac.auditOnlyPolicies"},
 		"of an optional role": {objects{"ClusterRole /kubevirt-redfish-maintainer": "{}"}, warning, "do not exist.*: kubevirt-redfish-maintainer"},
+		"for deletions":       {objects{policyKind + " /kubevirt-redfish-protected-namespaces": gone}, warning, "do not exist.*: kubevirt-redfish-protected-namespaces"},
 		"for bindings":        {bindingController.and(objects{policyKind + " /" + bindingsPolicy: gone}), warning, bindingsPolicy},
 		"another account": {objects{
 			serverKey: "spec: {template: {spec: {serviceAccountName: mine}}}", "ClusterRole /all": allows("'*'", "'*'", "'*'"), "ClusterRoleBinding /all": bindingTo("mine", "all"),
@@ -288,7 +289,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"wrong namespace": {objects{webhookKey: webhookWith(`{"op": "add", "path": "/clientConfig/service/namespace", "value": "old"}`)}, failed, "namespace old.*kubectl patch"},
 		"outdated": {
 			objects{webhookKey: webhookWith(`{"op": "add", "path": "/clientConfig/caBundle", "value": "Y2E="}, {"op": "remove", "path": "/rules/1"}`)},
-			failed, "no rule for virtualizedcontrolplanes",
+			failed, "no rule for .*pods",
 		},
 	},
 	"ca-bundles": {

@@ -19,7 +19,8 @@ const (
 	bindingsPolicy = "kubevirt-redfish-controller-bindings"
 )
 
-// checkPolicies looks for the admission policies, without which each ServiceAccount can obtain other accounts' tokens.
+// checkPolicies looks for the admission policies, without which each ServiceAccount can obtain other accounts' tokens,
+// and spec.deletionProtection refuses nothing.
 func (in *installation) checkPolicies(ctx context.Context) report {
 	var policies admissionv1.ValidatingAdmissionPolicyList
 	var bindings admissionv1.ValidatingAdmissionPolicyBindingList
