@@ -11,7 +11,6 @@ webhooks:
       service: {namespace: kubevirt-redfish, name: kubevirt-redfish-guard}
     rules:
       - {apiGroups: [""], apiVersions: [v1], resources: [pods/eviction], operations: [CREATE]}
-      - {apiGroups: [kubevirt-redfish.io], apiVersions: [v1alpha1], resources: [virtualizedcontrolplanes], operations: [DELETE]}
       - {apiGroups: [""], apiVersions: [v1], resources: [namespaces, pods], operations: [DELETE]}
       - {apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE]}
       - {apiGroups: [rbac.authorization.k8s.io], apiVersions: [v1], resources: [rolebindings], operations: [DELETE]}
@@ -27,8 +26,6 @@ webhooks:
           request.kind.kind != 'Pod' || !(
           ['system:node:', 'system:kube-', 'system:serviceaccount:kube-system:'].exists(prefix, request.userInfo.username.startsWith(prefix)) ||
           request.userInfo.username.matches('^system:serviceaccount:[^:]+:(kubevirt-apiserver|kubevirt-controller|kubevirt-redfish|kubevirt-redfish-controller)$'))
-      - name: protected
-        expression: request.resource.resource != 'virtualizedcontrolplanes' || oldObject.?spec.?deletionProtection.orValue(false)
       - name: own-crd
         expression: request.resource.resource != 'customresourcedefinitions' || oldObject.metadata.name.endsWith('.kubevirt-redfish.io')
       - name: own-binding # a limited controller needs it to finalize the control planes of a deleted namespace
