@@ -142,7 +142,8 @@ type VirtualizedControlPlaneSpec struct {
 	// such as one from template, is kept. A later member of the same name reuses retained disks.
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// DeletionProtection refuses the deletion of this object. If it is deleted anyway, its members keep running.
+	// DeletionProtection refuses the deletion of this object and of its namespace, also while the controller is down. If
+	// this object is deleted anyway, its members keep running.
 	DeletionProtection bool `json:"deletionProtection,omitempty"`
 	// Paused stops the controller from creating, changing, restarting and deleting VMs and disks. The status, the
 	// PodDisruptionBudget, credentials and drains are not affected.
