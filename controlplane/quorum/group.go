@@ -46,6 +46,8 @@ type Group struct {
 	until time.Time
 	// observedAt is the time that was passed to [Observe].
 	observedAt time.Time
+	// hosts holds the nodes that were passed to [Observe].
+	hosts Hosts
 }
 
 // String returns NAMESPACE/NAME.

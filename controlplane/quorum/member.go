@@ -77,6 +77,8 @@ type Member struct {
 	isCordoned bool
 	// machineConfig is what OpenShift's machine-config operator does with its Node in the target cluster.
 	machineConfig MachineConfigState
+	// hasUnschedulablePod is true if no node fits one of its launcher pods. For a running member, that is a migration's target.
+	hasUnschedulablePod bool
 	// storedVerdict is zero without a target. It may be out of date, or about an earlier VMI.
 	storedVerdict Verdict
 	// targetCheck is what the target cluster says about this VMI.

@@ -52,7 +52,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o = new(*o)
 		o.Plane = nil
 	}
-	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope, observedAt: now}
+	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope, observedAt: now, hosts: o.Hosts}
 	health := o.healthConfig(g)
 	g.Target = health.Target
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}

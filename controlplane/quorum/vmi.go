@@ -98,6 +98,9 @@ func (o *Objects) findLaunchers(m *Member) (n int) {
 			if pod.Spec.NodeName != "" {
 				n++
 			}
+			if podCondition(pod, corev1.PodScheduled).Reason == corev1.PodReasonUnschedulable {
+				m.hasUnschedulablePod = true
+			}
 			if m.Pod == nil || pod.Spec.NodeName == m.Host {
 				m.Pod = pod
 			}

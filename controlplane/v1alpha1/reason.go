@@ -204,6 +204,9 @@ const (
 	// ReasonDisruptionBudget, with status False, means that PodDisruptionBudgets would deny every eviction, because one
 	// can never be met or several select the members.
 	ReasonDisruptionBudget = "DisruptionBudget"
+	// ReasonEvictionStrategy, with status False, means that KubeVirt would refuse a member's eviction because of its
+	// eviction strategy, and would not get it off its node either.
+	ReasonEvictionStrategy = "EvictionStrategy"
 )
 
 // Reasons of the [Progressing] condition.

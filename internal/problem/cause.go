@@ -216,6 +216,15 @@ const (
 	// SeveralPDBs means that more than one PodDisruptionBudget selects the members, and Kubernetes evicts no such pod.
 	// Keep only one.
 	SeveralPDBs Cause = "SeveralPDBs"
+	// NotMigratable means that KubeVirt refuses the member's eviction, because its eviction strategy is `LiveMigrate` and
+	// it cannot be live-migrated.
+	NotMigratable Cause = "NotMigratable"
+	// NoMigrationTarget means that KubeVirt would live-migrate the member instead of evicting it, but no other node can
+	// take it.
+	NoMigrationTarget Cause = "NoMigrationTarget"
+	// ExternalEviction means that KubeVirt refuses the member's eviction, because its eviction strategy is `External`. A
+	// drain ends only if another controller stops the VM. A HostMaintenance warns of this, and waits for that controller.
+	ExternalEviction Cause = "ExternalEviction"
 	// AwaitingTurn means that another member on the same cordoned node cannot be evicted. The drain could not finish
 	// anyway, so this member keeps running.
 	AwaitingTurn Cause = "AwaitingTurn"
