@@ -199,7 +199,7 @@ func (g *Group) nodeBlocker(host string) *blocker {
 			return b
 		}
 	}
-	return nil
+	return g.evacuationBlocker(host)
 }
 
 // blockerInItsTurn is [Group.drainBlocker] without the wait for a member on the same node that is free to go, because the

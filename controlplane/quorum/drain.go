@@ -38,7 +38,7 @@ func (d Drains) Check(g *Group, m *Member) problem.Problem {
 	// The recovery of this member may be what the others wait for.
 	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m)
 	mayGoOutOfTurn := m.Override.IsUnconditional() || mayRecoverElsewhere
-	if b := d.nodeBlocker(m.Host); b != nil && !mayGoOutOfTurn {
+	if b := d.nodeBlocker(m.Host); b != nil && !mayGoOutOfTurn && !g.isLeftToKubeVirt(m, b) {
 		other := b.explain(d.Now)
 		detail := "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + other.Detail
 		return problem.New(problem.AwaitingTurn, detail, other.Remedy)

@@ -1,0 +1,119 @@
+package quorum
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// KubeVirtRefusal returns why KubeVirt would refuse the member's eviction without getting it off its node. drained names
+// nodes that are about to be cordoned too. It follows pod-eviction-admitter.go of KubeVirt 1.9. A dry run cannot tell,
+// because KubeVirt gives the same answer whether or not the member will leave.
+func (g *Group) KubeVirtRefusal(m *Member, drained ...string) problem.Problem {
+	if !m.MayVote() || m.VMI == nil || m.Pod == nil {
+		return problem.None
+	}
+	// KubeVirt copies the cluster's default into each VMI that it admits.
+	strategy := ptr.Deref(m.VMI.Spec.EvictionStrategy, kubevirtv1.EvictionStrategyNone)
+	mustMigrate := strategy == kubevirtv1.EvictionStrategyLiveMigrate
+	mayMigrate := mustMigrate || strategy == kubevirtv1.EvictionStrategyLiveMigrateIfPossible
+	refusal := func(cause problem.Cause, detail string) problem.Problem {
+		return problem.New(cause, g.nameOf(m)+" has the eviction strategy "+string(strategy)+", "+detail,
+			"set its VM's evictionStrategy to "+string(vmpolicy.EvictionStrategy)+" and restart it")
+	}
+	switch {
+	case strategy == kubevirtv1.EvictionStrategyExternal:
+		return refusal(problem.ExternalEviction, "so KubeVirt refuses its eviction and leaves it to another controller to stop the VM")
+	case mustMigrate && !m.VMI.IsMigratable():
+		return refusal(problem.NotMigratable, "but cannot be live-migrated, so KubeVirt refuses its eviction")
+	case mayMigrate && m.VMI.IsMigratable() && !g.hasMigrationTarget(m, drained):
+		return refusal(problem.NoMigrationTarget, "but no other node can take it, so KubeVirt refuses its eviction")
+	default:
+		return problem.None
+	}
+}
+
+// CheckEvacuation is [Group.KubeVirtRefusal], unless the controller would delete the member's pod or VMI. KubeVirt is not
+// asked about a deletion.
+func (g *Group) CheckEvacuation(m *Member, drained ...string) problem.Problem {
+	p := g.KubeVirtRefusal(m, drained...)
+	if !p.Exists() || g.OutOfScope {
+		return p
+	}
+	b := g.phaseBlocker(m)
+	isShutDown := b != nil && g.acceptsDowntime(b)
+	if m.Override != nil || g.BudgetBlocks(m) || isShutDown {
+		return problem.None
+	}
+	return p
+}
+
+// evacuationBlocker keeps the node's drain from finishing. It is no part of [Group.drainBlocker], because the guard must not
+// refuse that member itself: it would also refuse a drain that deletes pods, and the PDB would hold up the other nodes.
+func (g *Group) evacuationBlocker(host string) *blocker {
+	for _, m := range g.On(host) {
+		if p := g.CheckEvacuation(m); p.Exists() {
+			return g.blockedBy(v1alpha1.ReasonEvictionStrategy, p)
+		}
+	}
+	return nil
+}
+
+// isLeftToKubeVirt reports whether b, the blocker of the member's node, is a refusal that the member gets from KubeVirt anyway.
+func (g *Group) isLeftToKubeVirt(m *Member, b *blocker) bool {
+	return b.reason == v1alpha1.ReasonEvictionStrategy && g.CheckEvacuation(m).Exists()
+}
+
+// hasMigrationTarget goes by labels, taints and anti-affinity. It assumes that the node has room and a suitable CPU, until the
+// scheduler has found otherwise. Unlike [Hosts.Spare], it accepts a node with another member if the scheduler does.
+func (g *Group) hasMigrationTarget(m *Member, drained []string) bool {
+	if m.hasUnschedulablePod {
+		return false
+	}
+	target := *m.Pod
+	// The last migration may have added a selector of its own, which the next one does not inherit.
+	if target.Labels[kubevirtv1.MigrationJobLabel] != "" {
+		target.Spec.NodeSelector = m.VMI.Spec.NodeSelector
+	}
+	for name, node := range g.hosts {
+		isLeft := name == m.Host || slices.Contains(drained, name)
+		isInService := g.hosts.Ready(name) && !g.hosts.Cordoned(name)
+		if !isLeft && isInService && canSchedule(node, &target) && !g.repels(&target, node) {
+			return true
+		}
+	}
+	return false
+}
+
+// repels reports whether the pod's required anti-affinity to a member keeps it off the node. The source of a migration
+// counts too, because it runs until the end.
+func (g *Group) repels(pod *corev1.Pod, node *corev1.Node) bool {
+	if pod.Spec.Affinity == nil || pod.Spec.Affinity.PodAntiAffinity == nil {
+		return false
+	}
+	for _, term := range pod.Spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution {
+		selector, err := metav1.LabelSelectorAsSelector(term.LabelSelector)
+		domain, hasDomain := node.Labels[term.TopologyKey]
+		if err != nil || !hasDomain {
+			continue
+		}
+		isInDomain := func(m *Member) bool {
+			return g.hosts[m.Host] != nil && g.hosts[m.Host].Labels[term.TopologyKey] == domain
+		}
+		isAvoided := func(m *Member) bool {
+			return m.Pod != nil && isInDomain(m) && selector.Matches(labels.Set(m.Pod.Labels))
+		}
+		if g.First(isAvoided) != nil {
+			return true
+		}
+	}
+	return false
+}
