@@ -69,10 +69,13 @@ func (t *evictionTrial) try(ctx context.Context, g *quorum.Group, m *quorum.Memb
 
 // stopsDrain reports whether a real drain would get the same denial, and keep getting it.
 func (t *evictionTrial) stopsDrain(denial string, g *quorum.Group, m *quorum.Member) bool {
+	guardDeletesPod := t.guardReachable && (m.Override != nil || g.BudgetBlocks(m))
+	if guardDeletesPod && strings.Contains(denial, "is not live-migratable") { // KubeVirt is not asked about a deletion
+		return false
+	}
 	if strings.Contains(denial, "admission webhook") {
 		return !strings.Contains(denial, "Eviction triggered evacuation") // KubeVirt migrates the VM instead
 	}
-	guardDeletesPod := t.guardReachable && (m.Override != nil || g.BudgetBlocks(m))
 	return !guardDeletesPod
 }
 
