@@ -21,9 +21,11 @@ type Cluster struct {
 	Others Others
 }
 
-// Check returns the messages of [Cluster.Blockers].
+// Check returns the messages of the [Cluster.Blockers] that keep a HostMaintenance from beginning a drain.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
-	return problem.Messages(c.Blockers(hosts, allowDowntime))
+	// The controller that stops such a member acts only once its eviction has been requested. Warnings has this instead.
+	isExternal := func(p problem.Problem) bool { return p.Cause == problem.ExternalEviction }
+	return problem.Messages(slices.DeleteFunc(c.Blockers(hosts, allowDowntime), isExternal))
 }
 
 // Blockers returns why the nodes cannot be drained together now. It assumes that members which share a node are evicted
@@ -36,7 +38,8 @@ func (c *Cluster) Blockers(hosts []string, allowDowntime bool) (all []problem.Pr
 		}
 	}
 	for _, g := range c.Groups {
-		if p := cmp.Or(checkGroup(g, hosts, allowDowntime), checkOverridden(g, hosts)); p.Exists() {
+		p := cmp.Or(checkGroup(g, hosts, allowDowntime), checkOverridden(g, hosts), checkEvacuations(withDowntime(g, allowDowntime), hosts))
+		if p.Exists() {
 			all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 		}
 	}
@@ -67,6 +70,19 @@ func checkGroup(g *quorum.Group, hosts []string, allowDowntime bool) problem.Pro
 		return problem.New(problem.SeveralNodes, detail, "drain their nodes one at a time")
 	}
 	return cmp.Or(withDowntime(g, allowDowntime).CheckNode(first.Host), checkShutDown(g, first))
+}
+
+// checkEvacuations finds the refusals of KubeVirt that checkGroup misses: those of members with an override, and of members
+// that could migrate only to another of the nodes.
+func checkEvacuations(g *quorum.Group, hosts []string) problem.Problem {
+	for _, host := range hosts {
+		for _, m := range g.On(host) {
+			if p := g.CheckEvacuation(m, hosts...); p.Exists() {
+				return p
+			}
+		}
+	}
+	return problem.None
 }
 
 func withDowntime(g *quorum.Group, allowDowntime bool) *quorum.Group {
@@ -162,7 +178,7 @@ func (c *Cluster) risksOn(hosts []string) (all []string) {
 	planesByRisk := map[string][]string{}
 	for _, g := range c.Groups {
 		if g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }) != nil {
-			for _, risk := range risks(g) {
+			for _, risk := range risks(g, hosts) {
 				if planesByRisk[risk] = append(planesByRisk[risk], g.String()); len(planesByRisk[risk]) == 1 {
 					all = append(all, risk)
 				}
@@ -175,12 +191,17 @@ func (c *Cluster) risksOn(hosts []string) (all []string) {
 	return all
 }
 
-func risks(g *quorum.Group) (all []string) {
+func risks(g *quorum.Group, hosts []string) (all []string) {
 	if g.PDBProblem.Exists() {
 		all = append(all, g.PDBProblem.String())
 	}
 	if g.OtherNodes.Warning.Exists() {
 		all = append(all, g.OtherNodes.Warning.String())
+	}
+	for _, m := range g.Members {
+		if p := g.CheckEvacuation(m); p.Cause == problem.ExternalEviction && slices.Contains(hosts, m.Host) {
+			all = append(all, p.String())
+		}
 	}
 	if len(g.Budgets) == 0 {
 		all = append(all, "no PodDisruptionBudget protects it")

@@ -108,6 +108,9 @@ func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings 
 // if that is unknown.
 func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []problem.Problem {
 	blockers := cluster.Blockers(nodes, false)
+	if len(blockers) == 0 && !ptr.Deref(guardReachable, false) {
+		blockers = kubeVirtRefusals(cluster, nodes)
+	}
 	for _, g := range cluster.Groups {
 		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
 			continue
@@ -122,6 +125,18 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 		}
 	}
 	return blockers
+}
+
+// kubeVirtRefusals includes the members whose pods the guard would delete if it were reachable.
+func kubeVirtRefusals(cluster *maintenance.Cluster, nodes []string) (all []problem.Problem) {
+	for _, g := range cluster.Groups {
+		for _, m := range g.Members {
+			if p := g.KubeVirtRefusal(m, nodes...); p.Exists() && slices.Contains(nodes, m.Host) {
+				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
+			}
+		}
+	}
+	return all
 }
 
 // protectedMembersOn names the running members on the node whose control plane has not been given up by its override.
@@ -163,8 +178,8 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 func (c runner) printOrder(cluster *maintenance.Cluster, nodes []string, allowDowntime bool) {
 	var rows [][]string
 	for _, name := range nodes {
-		n := describeNode(cluster, name, cluster.Blockers([]string{name}, allowDowntime))
-		rows = append(rows, []string{name, strings.Join(n.Members, ","), strings.Join(n.Blockers, "; ")})
+		members := describeNode(cluster, name, nil).Members
+		rows = append(rows, []string{name, strings.Join(members, ","), strings.Join(cluster.Check([]string{name}, allowDowntime), "; ")})
 	}
 	c.printTable("NODE\tMEMBERS\tBLOCKED BY", rows)
 }

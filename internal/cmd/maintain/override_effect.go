@@ -1,6 +1,7 @@
 package maintain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -47,13 +48,17 @@ func describeConsequence(cluster *maintenance.Cluster, g *quorum.Group, m *quoru
 	if blocker := drains.Check(g, m); blocker.Exists() {
 		return m.Name + " still waits: " + blocker.String()
 	}
-	overridden := g.CheckRestart(m)
+	// Only the guard gets a member past KubeVirt and its PDB, by deleting the pod.
+	podIsKept := isGuardDown || g.OutOfScope
+	refusal := g.KubeVirtRefusal(m)
+	if podIsKept && refusal.Exists() {
+		return m.Name + " still waits: " + refusal.String()
+	}
+	overridden := cmp.Or(g.CheckRestart(m), refusal)
 	if !overridden.Exists() {
 		return ""
 	}
-	// Only the guard gets a member past its PDB, by deleting the pod.
-	pdbHasLastWord := isGuardDown || g.OutOfScope
-	if pdbHasLastWord && len(g.Budgets) > 0 {
+	if podIsKept && len(g.Budgets) > 0 {
 		return m.Name + " may still be kept by its PodDisruptionBudget, which the eviction guard cannot bypass now: " + overridden.Detail
 	}
 	return m.Name + " can now be evicted although " + overridden.Detail

@@ -231,7 +231,11 @@ func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maint
 
 // probeGuard returns whether evictions reach the guard, or nil if that is unknown. It adds a warning unless they do.
 func (c runner) probeGuard(ctx context.Context, cluster *maintenance.Cluster) *bool {
-	if !slices.ContainsFunc(cluster.Groups, func(g *quorum.Group) bool { return g.Guarded }) {
+	// The guard also carries out the override of a control plane that it does not protect.
+	needsGuard := func(g *quorum.Group) bool {
+		return g.Guarded || g.First(func(m *quorum.Member) bool { return m.Override != nil }) != nil
+	}
+	if !slices.ContainsFunc(cluster.Groups, needsGuard) {
 		return new(false)
 	}
 	err := guard.Probe(ctx, c.Client)
