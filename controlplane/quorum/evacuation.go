@@ -25,17 +25,15 @@ func (g *Group) KubeVirtRefusal(m *Member, drained ...string) problem.Problem {
 	strategy := ptr.Deref(m.VMI.Spec.EvictionStrategy, kubevirtv1.EvictionStrategyNone)
 	mustMigrate := strategy == kubevirtv1.EvictionStrategyLiveMigrate
 	mayMigrate := mustMigrate || strategy == kubevirtv1.EvictionStrategyLiveMigrateIfPossible
-	refusal := func(cause problem.Cause, detail string) problem.Problem {
-		return problem.New(cause, g.nameOf(m)+" has the eviction strategy "+string(strategy)+", "+detail,
-			"set its VM's evictionStrategy to "+string(vmpolicy.EvictionStrategy)+" and restart it")
-	}
+	subject := g.nameOf(m) + " has the eviction strategy " + string(strategy)
+	const remedy = "set its VM's evictionStrategy to " + string(vmpolicy.EvictionStrategy) + " and restart it"
 	switch {
 	case strategy == kubevirtv1.EvictionStrategyExternal:
-		return refusal(problem.ExternalEviction, "so KubeVirt refuses its eviction and leaves it to another controller to stop the VM")
+		return problem.New(problem.ExternalEviction, subject+", so KubeVirt refuses its eviction and leaves it to another controller to stop the VM", remedy)
 	case mustMigrate && !m.VMI.IsMigratable():
-		return refusal(problem.NotMigratable, "but cannot be live-migrated, so KubeVirt refuses its eviction")
+		return problem.New(problem.NotMigratable, subject+", but cannot be live-migrated, so KubeVirt refuses its eviction", remedy)
 	case mayMigrate && m.VMI.IsMigratable() && !g.hasMigrationTarget(m, drained):
-		return refusal(problem.NoMigrationTarget, "but no other node can take it, so KubeVirt refuses its eviction")
+		return problem.New(problem.NoMigrationTarget, subject+", but no other node can take it, so KubeVirt refuses its eviction", remedy)
 	default:
 		return problem.None
 	}
