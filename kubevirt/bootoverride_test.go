@@ -132,7 +132,7 @@ func TestStartFailsIfTheOverrideCannotBeApplied(t *testing.T) {
 	s.patchExternally(t, "VM", `[{"op":"remove","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder"}]`)
 	removeFault := s.Faults().Add(sim.Rule{Verb: "patch", Group: "kubevirt.io", Resource: "virtualmachines", Status: http.StatusServiceUnavailable})
 	b, _ = s.startReplica(t)
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn, nil)
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 	require.Nil(t, b.store.Get(modeltest.Node0).VMI)
 	removeFault()

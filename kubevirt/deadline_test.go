@@ -47,7 +47,7 @@ func TestResetWithoutAResponseEndsAtTheDeadline(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 		defer cancel()
 		start := time.Now()
-		_, _, err := stalledAPI{}.newSystem(t).Reset(ctx, redfish.ResetOn)
+		_, _, err := stalledAPI{}.newSystem(t).Reset(ctx, redfish.ResetOn, nil)
 		require.ErrorIs(t, err, redfish.ErrUnavailable)
 		require.Equal(t, 100*time.Millisecond, time.Since(start))
 	})
@@ -56,7 +56,7 @@ func TestResetWithoutAResponseEndsAtTheDeadline(t *testing.T) {
 func TestAcceptedResetWaitsTwoSecondsForTheCache(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		start := time.Now()
-		_, _, err := stalledAPI{acceptsWrites: true}.newSystem(t).Reset(t.Context(), redfish.ResetOn)
+		_, _, err := stalledAPI{acceptsWrites: true}.newSystem(t).Reset(t.Context(), redfish.ResetOn, nil)
 		require.NoError(t, err)
 		require.Equal(t, 2*time.Second, time.Since(start))
 	})

@@ -310,7 +310,7 @@ func (b *Backend) reset(t *testing.T, resetType redfish.ResetType) redfish.TaskI
 	t.Helper()
 	m, err := b.Machine(modeltest.Principal("cp1"), "cp1.node-0")
 	require.NoError(t, err)
-	task, _, err := m.Reset(t.Context(), resetType)
+	task, _, err := m.Reset(t.Context(), resetType, nil)
 	require.NoError(t, err)
 	return task
 }
@@ -385,7 +385,7 @@ func (b *Backend) kubeClient(t *testing.T) kubernetes.Interface {
 
 func (b *Backend) tryReset(t *testing.T, name string, resetType redfish.ResetType) error {
 	t.Helper()
-	_, _, err := b.systemNamed(t, name).Reset(t.Context(), resetType)
+	_, _, err := b.systemNamed(t, name).Reset(t.Context(), resetType, nil)
 	return err
 }
 
@@ -409,7 +409,7 @@ func (b *Backend) configure(t *testing.T, c redfish.Change) {
 
 func (b *Backend) resetVM(t *testing.T, name string, resetType redfish.ResetType) {
 	t.Helper()
-	_, _, err := b.systemNamed(t, name).Reset(t.Context(), resetType)
+	_, _, err := b.systemNamed(t, name).Reset(t.Context(), resetType, nil)
 	require.NoError(t, err)
 }
 

@@ -103,7 +103,10 @@ func TestRequestsMigrateLegacyStateImmediately(t *testing.T) {
 		"boot": func(m redfish.Machine) error {
 			return m.Configure(t.Context(), redfish.Change{Enabled: new(redfish.BootDisabled)})
 		},
-		"off":    func(m redfish.Machine) error { _, _, err := m.Reset(t.Context(), redfish.ResetForceOff); return err },
+		"off": func(m redfish.Machine) error {
+			_, _, err := m.Reset(t.Context(), redfish.ResetForceOff, nil)
+			return err
+		},
 		"eject":  func(m redfish.Machine) error { return m.EjectMedia(t.Context(), redfish.MediaCd) },
 		"verify": func(m redfish.Machine) error { return m.VerifyMedia(t.Context(), redfish.MediaCd, false) },
 		"insert": func(m redfish.Machine) error {

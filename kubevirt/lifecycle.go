@@ -164,7 +164,7 @@ func (b *Backend) bootImage(ctx context.Context, m *model.Machine, in plan.Input
 	if err := b.bootActions.CheckData(ctx, m, action.OverwriteData); err != nil {
 		return err
 	}
-	m, release, err := b.claimReset(ctx, m, action.Reset)
+	m, release, err := b.claimReset(ctx, m, resetRequest{action.Reset, action.Accepted})
 	if err != nil {
 		return err
 	}

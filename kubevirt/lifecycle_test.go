@@ -109,7 +109,7 @@ func TestRestartEndsOnWhicheverWriteFails(t *testing.T) {
 				finishImport := f.insertSlowImage(t)
 				untilFailure.Store(failing)
 
-				_, _, _ = f.node0(t).Reset(t.Context(), redfish.ResetForceRestart) // the client does not try again
+				_, _, _ = f.node0(t).Reset(t.Context(), redfish.ResetForceRestart, nil) // the client does not try again
 
 				finishImport()
 				f.clock.offset.Store(int64(10 * time.Second)) // ends the lock of the pending start

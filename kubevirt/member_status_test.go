@@ -82,7 +82,7 @@ func TestResetWarningRestsOnLiveReads(t *testing.T) {
 	t.Parallel()
 	s, b := startProtectedMembers(t, "Off")
 	reset := func(resetType redfish.ResetType) string {
-		_, warning, err := b.systemNamed(t, "prod-0").Reset(t.Context(), resetType)
+		_, warning, err := b.systemNamed(t, "prod-0").Reset(t.Context(), resetType, nil)
 		require.NoError(t, err)
 		return warning
 	}

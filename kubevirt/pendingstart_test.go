@@ -157,7 +157,7 @@ func TestPendingStartInANewerFormatIsNotModified(t *testing.T) {
 func TestStartIsPendingDuringAnImport(t *testing.T) {
 	t.Parallel()
 	powerOn := func(b *Backend) (redfish.TaskID, error) {
-		task, _, err := b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn)
+		task, _, err := b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn, nil)
 		return task, err
 	}
 	isRunning := func(m *model.Machine) bool { return m.IsActive() && m.VMI.Phase == model.PhaseRunning }
@@ -208,7 +208,7 @@ func TestStartIsPendingDuringAnImport(t *testing.T) {
 		b.insert(t, "node-1", images.URL+"/slow.iso")
 		task, err := powerOn(b)
 		require.NoError(t, err)
-		_, _, err = b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetForceOff)
+		_, _, err = b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetForceOff, nil)
 		require.NoError(t, err)
 		require.Equal(t, redfish.TaskCancelled, b.taskState(t, task))
 		release()

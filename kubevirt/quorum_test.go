@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -56,6 +57,19 @@ var memberEdits = map[string]func(memberObjects){
 	"hung": func(m memberObjects) {
 		m.vmi.Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Ready", Status: corev1.ConditionFalse, Reason: "ContainersNotReady"}}
 	},
+	"evicted": func(m memberObjects) {
+		m.vmi.Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Ready", Status: corev1.ConditionFalse, Reason: "PodTerminating"}}
+	},
+	"lost": func(m memberObjects) {
+		m.vmi.Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Ready", Status: corev1.ConditionFalse}}
+	},
+	"paused": func(m memberObjects) {
+		m.vmi.Status.Conditions = append(m.vmi.Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: corev1.ConditionTrue})
+	},
+	"scheduling": func(m memberObjects) { m.vmi.Status.Phase = kubevirtv1.Scheduling },
+	"restarting": func(m memberObjects) {
+		m.vm.Status.StateChangeRequests = []kubevirtv1.VirtualMachineStateChangeRequest{{Action: "Stop", UID: &m.vmi.UID}, {Action: "Start"}}
+	},
 	"migrating": func(m memberObjects) {
 		m.vmi.Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
 	},
@@ -90,6 +104,7 @@ func observeMembers(states ...string) (*quorum.Objects, *quorum.Group) {
 			Phase:       m.CountedPhase(),
 			Quorum:      map[quorum.State]record.TargetQuorum{quorum.Held: record.TargetQuorumHeld, quorum.Unknown: record.TargetQuorumUnknown}[g.State()],
 			Stabilizing: m.Stabilizing(),
+			Installed:   m.Installed,
 		}.String()
 		if m.Installed {
 			m.VM.Annotations[markers.ResetProtection] = "Refuse"
@@ -130,9 +145,12 @@ func toCached[W any, R model.Object, P model.Wire[W, R]](t *testing.T, object an
 }
 
 // newBackendWithMembers returns a backend that has cached the objects, and can read but not change them.
-func newBackendWithMembers(t *testing.T, o *quorum.Objects) *Backend {
+func newBackendWithMembers(t *testing.T, o *quorum.Objects, pods ...json.RawMessage) *Backend {
 	t.Helper()
-	api := readOnlyAPI{"virtualmachines": {}, "virtualmachineinstances": {}}
+	api := readOnlyAPI{"virtualmachines": {}, "virtualmachineinstances": {}, "pods": {}}
+	for i, pod := range pods {
+		api["pods"][strconv.Itoa(i)] = pod
+	}
 	b := newInMemoryBackend(t, api, modeltest.Machine(model.Halted, "ended"))
 	b.store.SetSynced("cp1", true)
 	for i := range o.Machines {

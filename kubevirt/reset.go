@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -13,11 +14,11 @@ import (
 )
 
 // Reset implements [redfish.Machine].
-func (s *system) Reset(ctx context.Context, resetType redfish.ResetType) (task redfish.TaskID, warning string, err error) {
+func (s *system) Reset(ctx context.Context, resetType redfish.ResetType, accepted risk.Accepted) (task redfish.TaskID, warning string, err error) {
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", "", err
 	}
-	reset, err := s.beginReset(ctx, resetType)
+	reset, err := s.beginReset(ctx, resetRequest{resetType, accepted})
 	if err != nil {
 		return "", "", err
 	}

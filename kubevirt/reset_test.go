@@ -59,7 +59,7 @@ func TestRestartBetweenVMIsAppliesTheOverride(t *testing.T) {
 				if tc.next != nil {
 					time.AfterFunc(50*time.Millisecond, func() { b.store.SetVMI(m.Key, next("vmi-1", tc.next)) }) // the watch lags
 				}
-				_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceRestart)
+				_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceRestart, nil)
 				require.NoError(t, err)
 				var got []string
 				for _, r := range server.Requests() {
@@ -123,7 +123,7 @@ func TestResetMakesOneWrite(t *testing.T) {
 				})
 				b = newInMemoryBackend(t, server, m)
 				before := b.store.Get(m.Key)
-				task, _, err := b.node0(t).Reset(t.Context(), tc.resetType)
+				task, _, err := b.node0(t).Reset(t.Context(), tc.resetType, nil)
 				require.NoError(t, err)
 				require.Empty(t, task)
 				require.Equal(t, tc.want, server.Requests())
@@ -146,7 +146,7 @@ func TestResetSucceedsIfAnotherWriterStartedTheVM(t *testing.T) {
 		return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "VM is already running")
 	})
 	b = newUnstartedBackend(t, server.URL, m)
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn, nil)
 	require.NoError(t, err)
 	require.Len(t, server.Requests(), 1)
 }
@@ -160,7 +160,7 @@ func TestResetDoesNotTouchARecreatedVM(t *testing.T) {
 		return http.StatusConflict, apitest.StatusJSON(409, metav1.StatusReasonConflict, "conflict")
 	})
 	b = newUnstartedBackend(t, server.URL, m)
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetOn, nil)
 	require.ErrorIs(t, err, redfish.ErrNotFound)
 	require.Len(t, server.Requests(), 1)
 }
@@ -184,7 +184,7 @@ func TestForceOffFallsBackWhenStopIsDenied(t *testing.T) {
 		return http.StatusOK, `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm-1","resourceVersion":"11"},"spec":{"runStrategy":"Halted"}}`
 	})
 	b := newUnstartedBackend(t, server.URL, m)
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff, nil)
 	require.NoError(t, err)
 	require.Equal(t, []string{"PUT virtualmachines/node-0/stop", "PATCH virtualmachines/node-0", "GET pods", "DELETE pods/virt-launcher-1"}, server.Requests())
 	require.Len(t, patches, 1)
@@ -223,7 +223,7 @@ func TestRejectedStopIsVerifiedByALiveRead(t *testing.T) {
 			return confirmCache(next).RoundTrip(r)
 		})
 	})
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff, nil)
 	require.NoError(t, err)
 	require.Equal(t, []string{
 		"PUT virtualmachines/node-0/stop", "GET virtualmachines", "GET virtualmachineinstances",
@@ -257,7 +257,7 @@ func TestFailedResetReportsWhetherTheOutcomeIsKnown(t *testing.T) {
 			if tc.respond == nil {
 				url = "http://127.0.0.1:1" // another test could get the port of a closed server
 			}
-			_, _, err := newUnstartedBackend(t, url, modeltest.Machine(model.Halted, "ended")).node0(t).Reset(t.Context(), redfish.ResetOn)
+			_, _, err := newUnstartedBackend(t, url, modeltest.Machine(model.Halted, "ended")).node0(t).Reset(t.Context(), redfish.ResetOn, nil)
 			require.ErrorIs(t, err, redfish.ErrUnavailable)
 			var rejection *redfish.Refusal
 			require.ErrorAs(t, err, &rejection)

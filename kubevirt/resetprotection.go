@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -26,14 +28,29 @@ const (
 // claimTTL is how long a claim counts if its reset never shows.
 const claimTTL = time.Minute
 
+// maxClaimAttempts lets the resets of a whole control plane take turns. Each may lose the claim to, and then wait for, those
+// before it.
+const maxClaimAttempts = 2 * apply.MaxAttempts
+
 // isDisruptive reports whether the reset interrupts a running guest.
 func isDisruptive(resetType redfish.ResetType) bool {
 	return resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
 }
 
+// resetRequest is a reset, with the risks that its client has accepted.
+type resetRequest struct {
+	resetType redfish.ResetType
+	accepted  risk.Accepted
+}
+
 // isProtected reports whether reset protection must count the other members before this reset.
-func isProtected(m *model.Machine, resetType redfish.ResetType) bool {
-	return isDisruptive(resetType) && m.HasResetProtection()
+func (r resetRequest) isProtected(m *model.Machine) bool {
+	return isDisruptive(r.resetType) && m.HasResetProtection()
+}
+
+// mayBeRefused reports whether that count can lead to more than a warning.
+func (r resetRequest) mayBeRefused(m *model.Machine) bool {
+	return isDisruptive(r.resetType) && m.MayRefuseReset() && !r.accepted.Has(risk.QuorumLoss)
 }
 
 // liveCount is a live read of a protected member's control plane. Both the refusal and the warning come from it.
@@ -44,6 +61,14 @@ type liveCount struct {
 	down []string
 	// claimHolder is the first annotated member, where all replicas keep the [resetClaim], also those of 81e7ac00.
 	claimHolder apply.Member
+	// claimed is another member that is about to go down, but does not show that yet. It may be nil.
+	claimed *model.Machine
+}
+
+// needsClaim reports whether a concurrent reset must learn of this one, which has been allowed.
+func (c *liveCount) needsClaim() bool {
+	isQuorumLeft := c.quorum.Without(c.member).Spare() >= 0
+	return isQuorumLeft || c.member.Protection() == model.ProtectionRefuse
 }
 
 // allowedReset is a reset that has passed reset protection.
@@ -57,48 +82,72 @@ type allowedReset struct {
 }
 
 // beginReset returns an error unless reset protection allows the reset.
-func (s *system) beginReset(ctx context.Context, resetType redfish.ResetType) (_ allowedReset, err error) {
+func (s *system) beginReset(ctx context.Context, request resetRequest) (_ allowedReset, err error) {
 	m := s.Machine
-	if !isProtected(m, resetType) {
-		if m, err = s.readLive(ctx); err != nil || !isProtected(m, resetType) {
+	if !request.isProtected(m) {
+		if m, err = s.readLive(ctx); err != nil || !request.isProtected(m) {
 			return allowedReset{machine: m}, err
 		}
 	}
-	for range apply.MaxAttempts {
+	for range maxClaimAttempts {
 		var count *liveCount
-		if m, count, err = s.countMembers(ctx, m.ControlPlane()); err != nil || !isProtected(m, resetType) {
+		if m, count, err = s.countMembers(ctx, m.ControlPlane(), request); err != nil || !request.isProtected(m) {
 			return allowedReset{machine: m}, err
 		}
 		if count == nil {
 			continue // the label has changed
 		}
-		if err := s.enforceProtection(count, resetType); err != nil || m.VM.Protection != model.ProtectionRefuse {
-			return allowedReset{machine: m, count: count}, err
+		if err := s.enforceProtection(count, request); err != nil {
+			return allowedReset{}, err
 		}
-		value := m.VMI.UID + " " + s.backend.Now().UTC().Format(time.RFC3339Nano)
-		claim := &resetClaim{backend: s.backend, on: count.claimHolder.Machine, member: m.Key, value: value}
-		err = s.backend.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
-		var retry bool
-		if retry, err = s.backend.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err); !retry {
-			return allowedReset{machine: s.backend.store.Get(m.Key), count: count, claim: claim}, err
+		reset, retry, claimErr := s.takeTurn(ctx, count, request)
+		if err = claimErr; retry {
+			continue
 		}
+		if err == nil {
+			s.backend.logRiskyReset(count, request)
+		}
+		return reset, err
 	}
 	return allowedReset{}, apply.Contended(err)
 }
 
+// takeTurn orders a reset that the count allows among concurrent ones. After a retry the members must be counted again.
+func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRequest) (_ allowedReset, retry bool, err error) {
+	b := s.backend
+	m := count.member
+	if !request.mayBeRefused(m) {
+		return allowedReset{machine: m, count: count}, false, nil
+	}
+	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting.
+	if count.claimed != nil && m.Protection() == model.ProtectionDefault {
+		ctx, cancel := context.WithTimeout(ctx, liveReadAfter)
+		defer cancel()
+		b.store.Await(ctx, count.claimed.Key, func(other *model.Machine) bool { return !other.HasVM() || !other.IsVoting() })
+		return allowedReset{}, true, nil
+	}
+	if !count.needsClaim() {
+		return allowedReset{machine: m, count: count}, false, nil
+	}
+	claim := &resetClaim{backend: b, on: count.claimHolder.Machine, member: m.Key, value: m.VMI.UID + " " + b.Now().UTC().Format(time.RFC3339Nano)}
+	err = b.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
+	retry, err = b.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err)
+	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, retry, err
+}
+
 // checkReset returns the warning or the refusal that the reset of the live machine would get now. It claims nothing.
-func (s *system) checkReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (warning string, err error) {
+func (s *system) checkReset(ctx context.Context, m *model.Machine, request resetRequest) (warning string, err error) {
 	var count *liveCount
-	if isProtected(m, resetType) && m.VM.Protection == model.ProtectionRefuse {
-		m, count, err = s.countMembers(ctx, m.ControlPlane())
+	if request.mayBeRefused(m) {
+		m, count, err = s.countMembers(ctx, m.ControlPlane(), request)
 	}
 	if count != nil {
-		err = s.enforceProtection(count, resetType)
+		err = s.enforceProtection(count, request)
 	}
 	if err != nil {
 		return "", err
 	}
-	return s.backend.resetWarning(ctx, allowedReset{machine: m, count: count}, resetType), nil
+	return s.backend.resetWarning(ctx, allowedReset{machine: m, count: count}, request.resetType), nil
 }
 
 // resetWarning reads the other members only if reset protection has not counted them.
@@ -111,9 +160,9 @@ func (b *Backend) resetWarning(ctx context.Context, reset allowedReset, resetTyp
 
 // claimReset is beginReset for the reconciler. Whoever sees the VM can read a refusal in its task, so that names no
 // other VM.
-func (b *Backend) claimReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType) (*model.Machine, func(context.Context, error), error) {
+func (b *Backend) claimReset(ctx context.Context, m *model.Machine, request resetRequest) (*model.Machine, func(context.Context, error), error) {
 	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
-	reset, err := withoutGrants.beginReset(ctx, resetType)
+	reset, err := withoutGrants.beginReset(ctx, request)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -127,7 +176,7 @@ func (b *Backend) claimReset(ctx context.Context, m *model.Machine, resetType re
 }
 
 // countMembers returns the live machine. The count is nil unless that is still a protected member of this control plane.
-func (s *system) countMembers(ctx context.Context, cluster string) (*model.Machine, *liveCount, error) {
+func (s *system) countMembers(ctx context.Context, cluster string, request resetRequest) (*model.Machine, *liveCount, error) {
 	members, err := s.backend.client.ReadMembers(ctx, s.Namespace, cluster)
 	if err != nil {
 		return nil, nil, err
@@ -145,29 +194,47 @@ func (s *system) countMembers(ctx context.Context, cluster string) (*model.Machi
 	for i := range members {
 		machines[i] = members[i].Machine
 	}
-	holder := members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
-	quorum, down := model.CountForReset(m, machines, claimedVMI(holder.Claim, s.backend.Now()))
-	return m, &liveCount{member: m, quorum: quorum, down: down, claimHolder: holder}, nil
+	if request.mayBeRefused(m) {
+		if machines, err = s.backend.client.WithEvictions(ctx, machines); err != nil {
+			return nil, nil, err
+		}
+		machines[i] = m // its own eviction is no reason to refuse
+	}
+	count := &liveCount{member: m}
+	count.claimHolder = members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
+	claimed := claimedVMI(count.claimHolder.Claim, s.backend.Now())
+	count.quorum, count.down = model.CountForReset(m, machines, claimed)
+	for _, other := range machines {
+		if other.Key != m.Key && other.IsVoting() && other.VMI.UID == claimed {
+			count.claimed = other
+		}
+	}
+	return m, count, nil
 }
 
-// enforceProtection rejects or logs a reset while another member is down or about to be. Like the eviction guard, it
-// lets one member go at a time, even if a large control plane could spare two.
-func (s *system) enforceProtection(count *liveCount, resetType redfish.ResetType) error {
-	b := s.backend
-	m := count.member
-	isRisky := count.quorum.Protects(m) && count.quorum.LacksOthers(m)
-	if !isRisky {
+// enforceProtection returns the refusal of a reset, or nil.
+func (s *system) enforceProtection(count *liveCount, request resetRequest) error {
+	if !request.mayBeRefused(count.member) || !count.quorum.RefusesReset(count.member) {
 		return nil
 	}
-	if m.VM.Protection == model.ProtectionRefuse {
-		b.metrics.riskyResets.WithLabelValues(resultRefused).Inc()
-		return plan.Conflict("Reset protection: another member of this VM's control plane is down or not known to be healthy" +
-			s.listVisible(count.down) + ", so this reset could break etcd quorum. Retry when all other members are healthy.")
+	s.backend.metrics.riskyResets.WithLabelValues(resultRefused).Inc()
+	subject := "another member of this VM's control plane"
+	if len(count.down) == 0 && count.quorum.Others > 0 {
+		subject = "a control plane node that is none of this control plane's VMs"
+	}
+	return plan.Conflict("Reset protection: " + subject + " is down or not known to be healthy" + s.listVisible(count.down) +
+		", so this reset could break etcd quorum. Retry when all other members are healthy. " + remedy.AcceptQuorumLoss.Text())
+}
+
+// logRiskyReset records an allowed reset if another voter is down or about to be.
+func (b *Backend) logRiskyReset(count *liveCount, request resetRequest) {
+	m := count.member
+	if !count.quorum.Protects(m) || !count.quorum.LacksOthers(m) {
+		return
 	}
 	b.metrics.riskyResets.WithLabelValues(resultWarned).Inc()
 	b.Logger.Warn("resetting a control-plane member while another member is down",
-		"system", m.EnhancedID(), "namespace", m.Namespace, "reset", string(resetType), "down", count.down)
-	return nil
+		"system", m.EnhancedID(), "namespace", m.Namespace, "reset", string(request.resetType), "down", count.down)
 }
 
 // listVisible returns, in parentheses, those of the namespace's VMs that the client may see, or "".

@@ -45,7 +45,7 @@ func TestProtectionRejectsStoppingASecondMember(t *testing.T) {
 		}
 		own, err := b.Machine(modeltest.MachinePrincipal(b.systemNamed(t, "prod-1").Ref()), "cp1.prod-1")
 		require.NoError(t, err)
-		_, _, err = own.Reset(t.Context(), redfish.ResetForceOff)
+		_, _, err = own.Reset(t.Context(), redfish.ResetForceOff, nil)
 		require.ErrorIs(t, err, redfish.ErrConflict)
 		require.NotContains(t, err.Error(), "prod", "a client learns no name of a VM that it may not see")
 		require.NoError(t, b.tryReset(t, "prod-1", redfish.ResetOn))
@@ -86,7 +86,7 @@ func TestOnlyOneOfTwoConcurrentResetsSucceeds(t *testing.T) {
 	results := make(chan error, 2)
 	for _, s := range []*system{b.systemNamed(t, "prod-0"), other.systemNamed(t, "prod-1")} {
 		go func() {
-			_, _, err := s.Reset(t.Context(), redfish.ResetForceOff)
+			_, _, err := s.Reset(t.Context(), redfish.ResetForceOff, nil)
 			results <- err
 		}()
 	}

@@ -43,7 +43,7 @@ func TestRetryIsPlannedOnALiveRead(t *testing.T) {
 		})
 	})
 
-	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
+	_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff, nil)
 
 	require.NoError(t, err)
 	require.Equal(t, []string{"PUT virtualmachines/node-0/stop", "GET virtualmachines", "GET virtualmachineinstances"}, server.Requests())
@@ -56,7 +56,7 @@ func TestLastConflictIsReturnedOnlyForAnUnchangedVM(t *testing.T) {
 	requests := map[string]func(*testing.T, redfish.Machine) error{
 		"reset": func(t *testing.T, system redfish.Machine) error {
 			t.Helper()
-			_, _, err := system.Reset(t.Context(), redfish.ResetForceOff)
+			_, _, err := system.Reset(t.Context(), redfish.ResetForceOff, nil)
 			return err
 		},
 		"asset tag": func(t *testing.T, system redfish.Machine) error {
@@ -110,7 +110,7 @@ func TestForceOffIsUnavailableWhileEveryWriteConflicts(t *testing.T) {
 		})
 		b := newInMemoryBackend(t, server, modeltest.Machine(model.Always, "running"))
 
-		_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff)
+		_, _, err := b.node0(t).Reset(t.Context(), redfish.ResetForceOff, nil)
 
 		require.ErrorIs(t, err, redfish.ErrUnavailable)
 		require.NotErrorIs(t, err, redfish.ErrConflict)

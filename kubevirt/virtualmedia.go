@@ -29,7 +29,7 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}
-	warning, err := s.checkReset(ctx, m, resetType) // it spares the import; the restart is checked again
+	warning, err := s.checkReset(ctx, m, resetRequest{resetType, options.Accepted}) // it spares the import; the restart is checked again
 	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}

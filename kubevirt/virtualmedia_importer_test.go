@@ -64,7 +64,7 @@ func TestStartWaitsForTheBuiltInImporter(t *testing.T) {
 	b, _ := s.startReplicaWith(t, importerMedia())
 	b.insertUnverified(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
 	b.waitFor(t, "node-1", hasImporterPod)
-	_, _, err := b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn)
+	_, _, err := b.systemNamed(t, "node-1").Reset(t.Context(), redfish.ResetOn, nil)
 	require.NoError(t, err)
 	require.True(t, b.store.Get(model.Key{Namespace: "cp1", Name: "node-1"}).PendingStart.IsWaiting())
 	release()

@@ -127,7 +127,7 @@ func TestTwoReplicasRetryAnImportOnce(t *testing.T) {
 	var errs [2]error
 	for i, b := range []*Backend{first, second} {
 		system := b.systemNamed(t, "node-1")
-		wg.Go(func() { _, _, errs[i] = system.Reset(t.Context(), redfish.ResetOn) })
+		wg.Go(func() { _, _, errs[i] = system.Reset(t.Context(), redfish.ResetOn, nil) })
 	}
 	wg.Wait()
 	require.Equal(t, [2]error{}, errs)

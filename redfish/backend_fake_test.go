@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -31,6 +32,7 @@ type fakeMachine struct {
 	noGuest
 	version   redfish.Version
 	resets    []redfish.ResetType
+	accepted  risk.Accepted
 	reset     func(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, error) // nil succeeds
 	warning   string                                                                         // returned by Reset
 	changes   []redfish.Change
@@ -67,8 +69,9 @@ func (m *fakeMachine) Refresh(context.Context) (redfish.Machine, error) { return
 func (m *fakeMachine) ConfirmPower(context.Context) redfish.Machine     { return m }
 func (m *fakeMachine) AuthorizeMedia(context.Context) error             { return nil }
 
-func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType) (redfish.TaskID, string, error) {
+func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType, accepted risk.Accepted) (redfish.TaskID, string, error) {
 	audit.NoteWrite(ctx)
+	m.accepted = accepted
 	m.resets = append(m.resets, resetType)
 	if m.reset == nil {
 		return "", m.warning, nil

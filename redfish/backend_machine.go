@@ -6,6 +6,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // Machine is an immutable snapshot of a VM that the caller may see.
@@ -46,7 +47,7 @@ type MachineChanger interface {
 	// with a task ID if the action is pending. The warning is [Member].DisruptionWarning just before the reset, or "" if
 	// the reset disrupts nothing; for a member of a control plane, it takes further reads. Errors wrap ErrConflict,
 	// ErrUnavailable or ErrForbidden.
-	Reset(ctx context.Context, resetType ResetType) (task TaskID, warning string, err error)
+	Reset(ctx context.Context, resetType ResetType, accepted risk.Accepted) (task TaskID, warning string, err error)
 	// Configure makes one API call, or none if nothing changes, and returns once reads reflect it. Errors wrap
 	// ErrInvalid, ErrConflict, ErrUnavailable or ErrForbidden.
 	Configure(ctx context.Context, change Change) error

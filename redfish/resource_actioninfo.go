@@ -16,6 +16,8 @@ type actionParameter struct {
 	DataType string   `json:"DataType"`
 	Allowed  []string `json:"AllowableValues,omitempty"` // for strings only: Ansible fails on others
 	Numbers  []string `json:"AllowableNumbers,omitempty"`
+	// ObjectType is the @odata.type of an Object.
+	ObjectType string `json:"ObjectDataType,omitempty"`
 }
 
 // Values of DataType.
@@ -39,6 +41,7 @@ const (
 func resetActionInfo(_ *Service, m *System, _ map[string]string) (resource, error) {
 	return newActionInfo(systemURI(m.ID)+resetInfo, "Parameters of Reset", []actionParameter{
 		{Name: "ResetType", Required: true, DataType: typeString, Allowed: text.Strings(m.Resets)},
+		oemParameter,
 	}), nil
 }
 

@@ -31,6 +31,7 @@ var bootImageParameters = []actionParameter{
 	{Name: "UploadSizeBytes", DataType: typeNumber},
 	{Name: "UploadId", DataType: typeString},
 	{Name: "DryRun", DataType: typeBoolean},
+	oemParameter,
 }
 
 func bootImageActionInfo(_ *Service, m *System, _ map[string]string) (resource, error) {
@@ -59,6 +60,7 @@ func bootImage(req *request) error {
 		return err
 	}
 	req.auditAttrs = append(req.auditAttrs, r.auditAttrs()...)
+	req.auditAccepted(r.options.Accepted)
 	task, warnings, err := m.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
 	switch {
 	case errors.Is(err, ErrInvalid):
@@ -116,6 +118,9 @@ func parseBootImage(p parameters) (*bootImageRequest, error) {
 		if err := p.optional(name, dst); err != nil {
 			return nil, err
 		}
+	}
+	if r.options.Accepted, err = p.acceptedRisks(); err != nil {
+		return nil, err
 	}
 	if !slices.Contains(bootImageResets, string(r.resetType)) {
 		return nil, p.notInList("ResetType", bootImageResets...)

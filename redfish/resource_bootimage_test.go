@@ -16,6 +16,7 @@ import (
 
 func (m *fakeMachine) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
 	m.media = append(m.media, fmt.Sprintf("boot %s %s %v", medium.Image, resetType, options))
+	m.accepted = options.Accepted
 	var warnings bootimage.Warnings
 	if strings.HasSuffix(medium.Image, "/unreachable.iso") {
 		warnings = bootimage.Warnings{Disruption: "No quorum.", Unchecked: "No check."}
@@ -41,9 +42,9 @@ const (
 
 func TestBootImageAssumesNoConsent(t *testing.T) {
 	for body, want := range map[string]string{
-		imageURL: "boot http://img.example.test/a.iso On {false false 0 }",
-		imageURL + `,"ResetType":"ForceRestart","OverwriteData":true`: "boot http://img.example.test/a.iso ForceRestart {true false 0 }",
-		`"Image":"upload:a%20b.iso",` + uploadFields:                  "boot upload:a%20b.iso On {false false 5 " + uploadID + "}",
+		imageURL: "boot http://img.example.test/a.iso On {false [] false 0 }",
+		imageURL + `,"ResetType":"ForceRestart","OverwriteData":true`: "boot http://img.example.test/a.iso ForceRestart {true [] false 0 }",
+		`"Image":"upload:a%20b.iso",` + uploadFields:                  "boot upload:a%20b.iso On {false [] false 5 " + uploadID + "}",
 	} {
 		f := newBackend()
 		resp := serve(redfish.New(options(f)), post("operator", bootImageURI, "{"+body+"}"))

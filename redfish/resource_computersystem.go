@@ -435,8 +435,13 @@ func resetSystem(req *request) error {
 	if err != nil {
 		return err
 	}
+	accepted, err := params.acceptedRisks()
+	if err != nil {
+		return err
+	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", value))
-	task, warning, err := m.Reset(req.r.Context(), ResetType(value))
+	req.auditAccepted(accepted)
+	task, warning, err := m.Reset(req.r.Context(), ResetType(value), accepted)
 	if err == nil {
 		req.auditChange(ReasonReset, "requested reset "+value)
 	}

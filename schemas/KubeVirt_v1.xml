@@ -22,6 +22,7 @@
         <Parameter Name="UploadSizeBytes" Type="Edm.Int64"/>
         <Parameter Name="UploadId" Type="Edm.String"/>
         <Parameter Name="DryRun" Type="Edm.Boolean"/>
+        <Parameter Name="Oem" Type="KubeVirt.v1_0_0.OemParameters"/>
       </Action>
     </Schema>
     <Schema xmlns="http://docs.oasis-open.org/odata/ns/edm" Namespace="KubeVirt.v1_0_0">
@@ -74,6 +75,12 @@
         <Property Name="Consent" Type="Edm.String" Nullable="false"/>
         <Property Name="OverrideTargets" Type="Collection(Edm.String)" Nullable="false"/>
         <Property Name="MinSystems" Type="Edm.Int64" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="OemParameters">
+        <Property Name="KubeVirt" Type="KubeVirt.v1_0_0.ActionParameters" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="ActionParameters">
+        <Property Name="AcceptedRisks" Type="Collection(Edm.String)" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ImageBoot">
         <Property Name="State" Type="Edm.String" Nullable="false"/>

@@ -361,10 +361,10 @@ type BMC struct {
 	// Labels are added to the VMs, to match a chassis vm_selector.
 	// +kubebuilder:default={"redfish-enabled": "true"}
 	Labels map[string]string `json:"labels,omitempty"`
-	// ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
-	// down. Off allows it, Warn also logs a warning, and Refuse responds 409. If the reset is allowed, its response
-	// has a warning for the client.
+	// ResetProtection applies when a Redfish client powers off, restarts or pauses a member. If it is not set, the reset
+	// of a healthy member gets 409 if that leaves no quorum while another voter is evicted, restarting or has failed.
+	// Refuse responds 409 for a ready member whenever another voter is down, Warn only logs that, and Off does neither.
+	// A request that accepts the risk QuorumLoss always passes.
 	// +kubebuilder:validation:Enum="Off";Warn;Refuse
-	// +kubebuilder:default=Warn
 	ResetProtection string `json:"resetProtection,omitempty"`
 }

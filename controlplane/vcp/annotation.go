@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -19,8 +20,10 @@ import (
 // empty value removes one.
 func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	annotations := map[string]string{markers.ResetProtection: "", markers.AwaitsHost: "", markers.HealthyVMI: ""}
-	if protection := s.Plane.Spec.BMC.ResetProtection; protection != "Off" && m.Phase != v1alpha1.MemberLeaving &&
-		(m.Installed || m.VM.Annotations[markers.ResetProtection] != "") { // a reinstallation does not end the protection
+	protection := cmp.Or(s.Plane.Spec.BMC.ResetProtection, "Warn") // see [record.MemberReport.DefaultProtection]
+	// A reinstallation does not end the protection.
+	hasBeenInstalled := m.Installed || m.VM.Annotations[markers.ResetProtection] != ""
+	if protection != "Off" && hasBeenInstalled && m.Phase != v1alpha1.MemberLeaving {
 		annotations[markers.ResetProtection] = protection
 	}
 	if m.Unschedulable && s.Hosts.Drained(s.group, m) {
@@ -47,10 +50,13 @@ func (s *scope) reportMembers(ctx context.Context) (err error) {
 }
 
 func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
+	others := s.group.OtherNodes
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
 		VMI: string(m.Instance), Phase: m.CountedPhase(), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
 		Unused: s.unusedDisks(m), Quorum: s.targetQuorum(),
+		OtherVoters:       record.OtherVoters{Working: others.Working, Failing: others.Failing, Unknown: others.Unknown},
+		DefaultProtection: s.Plane.Spec.BMC.ResetProtection == "", Installed: m.Installed, Replacing: m.Evidence.Replacing,
 	}
 	for i := range m.Evidence.Disks {
 		switch d := &m.Evidence.Disks[i]; d.Fault {

@@ -20,7 +20,7 @@ func TestReportIsWrittenOnceAndKeepsAMissingMember(t *testing.T) {
 	vm := fetch[kubevirtv1.VirtualMachine](s, "prod-0")
 	require.Equal(t, &record.MemberReport{
 		Version: 1, VM: string(vm.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Established: true,
-		VMI: "cp1-prod-0-instance", Phase: record.MemberHealthy,
+		VMI: "cp1-prod-0-instance", Phase: record.MemberHealthy, Installed: true, DefaultProtection: true,
 	}, record.ParseMemberReport(vm.Annotations[record.MemberAnnotation]))
 	require.NotContains(t, vm.Spec.Template.ObjectMeta.Annotations, record.MemberAnnotation)
 
@@ -104,4 +104,28 @@ func TestMigrationNeitherGivesNorTakesAVote(t *testing.T) {
 	require.Equal(t, record.MemberUnhealthy, firstReport(o, now).Phase)
 	o.Plane.Status.Members[0].Installed = false
 	require.Equal(t, record.MemberInstalling, firstReport(o, now).Phase)
+}
+
+func TestDefaultProtectionIsWarnToAServerThatDoesNotKnowIt(t *testing.T) {
+	for field, annotation := range map[string]string{"": "Warn", "Warn": "Warn", "Refuse": "Refuse", "Off": ""} {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Spec.BMC.ResetProtection = field
+		now := fixture.Started.Add(time.Hour)
+		s := &scope{Objects: o, group: quorum.Observe(o, now)}
+		require.Equal(t, annotation, s.bmcAnnotations(s.group.Members[0])[markers.ResetProtection], field)
+		require.Equal(t, field == "", firstReport(o, now).DefaultProtection, field)
+	}
+}
+
+func TestReportHasTheOtherVotersAndTheReplacement(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	now := fixture.Started.Add(time.Hour)
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+	verdict := quorum.Verdict{Version: quorum.VerdictVersion, OtherNodes: quorum.OtherNodes{Members: 3, Working: 1, Failing: 2, Unknown: 3}}
+	o.Machines[1].Annotations[markers.TargetHealth] = verdict.Encode()
+	require.Equal(t, record.OtherVoters{Working: 1, Failing: 2, Unknown: 3}, firstReport(o, now).OtherVoters)
+
+	require.False(t, firstReport(o, now).Replacing)
+	o.Plane.Annotations = map[string]string{markers.Replacing: `{"v":1,"member":"prod-0","vm":"` + string(o.Machines[0].UID) + `"}`}
+	require.True(t, firstReport(o, now).Replacing)
 }

@@ -1,10 +1,12 @@
 // Package bootimage holds what the protocol, the backend and the commands share about the action KubeVirt.BootImage.
-// docs/reference/boot-image.md specifies the action. The package imports no other part of the project.
+// docs/reference/boot-image.md specifies the action. The package imports only internal/risk.
 package bootimage
 
 import (
 	"net/url"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // Action is the name of the action.
@@ -14,6 +16,8 @@ const Action = "KubeVirt.BootImage"
 type Options struct {
 	// OverwriteData is the consent to boot a control-plane member whose disks may contain data.
 	OverwriteData bool
+	// Accepted also applies to the restart that follows the import.
+	Accepted risk.Accepted
 	// DryRun ends the request after its checks.
 	DryRun bool
 	// UploadSize is the size in bytes of an image that the client uploads.

@@ -35,6 +35,15 @@ type MemberReport struct {
 	Members []string `json:"members"`
 	// Established is true if a quorum of them has been installed.
 	Established bool `json:"established,omitempty"`
+	// OtherVoters counts the control plane Nodes of the target cluster that vote in etcd, but are none of Members.
+	OtherVoters OtherVoters `json:"otherVoters,omitzero"`
+	// DefaultProtection is true if spec.bmc.resetProtection is not set. The VM's annotation then says Warn, because a server
+	// of 81e7ac00 takes any new value for Off.
+	DefaultProtection bool `json:"defaultProtection,omitempty"`
+	// Installed is false from the start of an installer until the member has been healthy.
+	Installed bool `json:"installed,omitempty"`
+	// Replacing is true once the replacement of this VM has been recorded.
+	Replacing bool `json:"replacing,omitempty"`
 	// VMI is the UID of the active VMI that Phase and Maintenance are about, or "" if there is none.
 	VMI   string      `json:"vmi,omitempty"`
 	Phase MemberPhase `json:"phase"`
@@ -51,6 +60,13 @@ type MemberReport struct {
 	// been replaced. Both are about VMI.
 	DeletedClaim string `json:"deletedClaim,omitempty"`
 	LostDisk     string `json:"lostDisk,omitempty"`
+}
+
+// OtherVoters counts voters by the result of their checks.
+type OtherVoters struct {
+	Working int `json:"working,omitempty"`
+	Failing int `json:"failing,omitempty"`
+	Unknown int `json:"unknown,omitempty"`
 }
 
 // TargetQuorum is what the controller concludes from the target cluster, which the server cannot see.

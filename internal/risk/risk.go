@@ -23,7 +23,8 @@ const (
 	InstallerNeedsImage ID = "InstallerNeedsImage"
 )
 
-// ResetRefused announces that reset protection will refuse the action. No consent changes that.
+// ResetRefused comes from a server whose reset protection will refuse the action and ignores [Accepted], as that of
+// 81e7ac00 does. A client must then send nothing, or it would stop halfway through a control plane.
 const ResetRefused ID = "ResetRefused"
 
 // Risks that are only shown, because they often do no harm, and destroy nothing that was meant to last.
@@ -78,8 +79,6 @@ var catalog = map[ID]Risk{
 	BootEntriesLost:       {Actions: booting},
 	InstallerRepeats:      {Actions: booting},
 	BootsOtherDevice:      {Actions: booting},
-
-	ResetRefused: {Actions: disrupting},
 }
 
 // All returns the ID of every risk, sorted.

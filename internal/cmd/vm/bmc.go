@@ -123,7 +123,8 @@ func (b targetBMC) ejectMedia(ctx context.Context) error {
 	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
 }
 
-func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType) (response resource, err error) {
-	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/ComputerSystem.Reset", object{"ResetType": resetType}, &response)
-	return response, err
+func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType, accepted consent) (response resource, err error) {
+	body := object{"ResetType": resetType, "Oem": accepted.oem()}
+	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/ComputerSystem.Reset", body, &response)
+	return response, withFlags(err)
 }

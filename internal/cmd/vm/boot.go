@@ -60,11 +60,11 @@ type bootOperation struct {
 
 // check judges the image before the consent, so that nobody adds a flag only to learn that the image cannot boot.
 func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.Risk, err error) {
-	if b.request, err = newBootRequest(b.before, b.image, b.accepted.covers(risk.DataOverwritten)); err != nil {
+	if b.request, err = newBootRequest(b.before, b.image, b.accepted); err != nil {
 		return nil, err
 	}
 	preview := b.request
-	preview.OverwriteData = preview.OverwriteData || b.before.needsConsent(risk.DataOverwritten)
+	preview.accept(b.accepted.withAll(risks)) // a dry run changes nothing, and the user is asked after it
 	unchecked, err := b.dryRunBoot(ctx, preview)
 	if err != nil {
 		return nil, err

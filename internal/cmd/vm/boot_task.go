@@ -9,6 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -21,12 +22,14 @@ type bootRequest struct {
 	UploadSizeBytes int64  `json:",omitempty"`
 	UploadID        string `json:"UploadId,omitempty"`
 	DryRun          bool   `json:",omitempty"`
+	Oem             object
 }
 
 // newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
 // since.
-func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, error) {
-	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart, OverwriteData: overwrite}
+func newBootRequest(system resource, i *image, accepted consent) (bootRequest, error) {
+	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart}
+	r.accept(accepted)
 	if system.PowerState == redfish.PowerOff {
 		r.ResetType = redfish.ResetOn
 	}
@@ -36,6 +39,11 @@ func newBootRequest(system resource, i *image, overwrite bool) (bootRequest, err
 	r.UploadSizeBytes = i.file.Size()
 	r.UploadID = i.uploadID
 	return r, localRefusal(i.file.Check(system.Oem.KubeVirt.NextFirmware))
+}
+
+func (r *bootRequest) accept(accepted consent) {
+	r.OverwriteData = accepted.covers(risk.DataOverwritten)
+	r.Oem = accepted.oem()
 }
 
 // bootPath is not the advertised target, whose ID may be a bare name.

@@ -77,7 +77,7 @@ func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string
 	if err != nil {
 		return "", fmt.Errorf("member %s: %w", t.Name, err)
 	}
-	request, err := newBootRequest(system, i, true)
+	request, err := newBootRequest(system, i, consent{}.with(risk.DataOverwritten))
 	if err != nil {
 		return "", err
 	}

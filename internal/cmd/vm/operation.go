@@ -149,7 +149,7 @@ func (t *tracker) retry(ctx context.Context, request func(context.Context) error
 // one would interrupt the new guest and find a one-time boot override spent.
 func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) error {
 	send := func(ctx context.Context) error {
-		response, err := t.reset(ctx, resetType)
+		response, err := t.reset(ctx, resetType, t.accepted)
 		t.reportWarnings(response)
 		return err
 	}

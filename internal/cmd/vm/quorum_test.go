@@ -1,9 +1,12 @@
 package vm
 
 import (
+	"context"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -29,6 +32,12 @@ func (s *testEnv) setMetadata(t *testing.T, index int, field, key, value string)
 func newHealthyEnv(t *testing.T, protection string) *testEnv {
 	t.Helper()
 	s := newTestEnv(t, passThrough)
+	s.makeHealthy(t, protection)
+	return s
+}
+
+func (s *testEnv) makeHealthy(t *testing.T, protection string) {
+	t.Helper()
 	require.NotContains(t, s.run(t, "power on prod"), "error")
 	for i := range s.VMs {
 		s.setMetadata(t, i, "annotations", markers.ResetProtection, protection)
@@ -42,7 +51,6 @@ func newHealthyEnv(t *testing.T, protection string) *testEnv {
 	canBeSpared := func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 2 }
 	s.awaitSystem(t, "prod-0", func(r resource) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
 	s.writes.Store(0)
-	return s
 }
 
 func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
@@ -79,17 +87,59 @@ func TestRefusalOfBootNamesAFlagThatAcceptsAllItsRisks(t *testing.T) {
 	require.Zero(t, s.writes.Load())
 }
 
-func TestNothingIsSentIfResetProtectionWouldRefuseAPart(t *testing.T) {
+func TestOnlyTheUsersConsentPassesResetProtection(t *testing.T) {
+	for name, c := range map[string]struct {
+		run      func(*testEnv, *testing.T, string) string
+		line     string
+		answer   string
+		lastLine string
+	}{
+		"off with --all":   {run: (*testEnv).run, line: "power off prod --all --force", lastLine: ": Off\n"},
+		"restart with yes": {run: (*testEnv).run, line: "power restart vm/prod-0 vm/prod-1 vm/prod-2 --force", answer: "y", lastLine: ": On\n"},
+		"boot with a flag": {run: (*testEnv).boot, line: "prod --accept-risk DataOverwritten,GuestRunning,QuorumLoss", lastLine: ": started"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHealthyEnv(t, "Refuse")
+			require.Contains(t, s.run(t, "power off vm/prod-0 vm/prod-1"), "use --accept-risk QuorumLoss")
+			require.Zero(t, s.writes.Load())
+			if c.answer != "" {
+				s.ask = func(context.Context, string) (string, error) { return c.answer, nil }
+			}
+			out := c.run(s, t, c.line)
+			require.Equal(t, 3, strings.Count(out, c.lastLine), out)
+		})
+	}
+}
+
+func TestBootAsksForTheConsentThatResetProtectionNeeds(t *testing.T) {
 	s := newHealthyEnv(t, "Refuse")
-	const refusal = "(?s)Reset protection.*nothing was changed"
-	require.Regexp(t, refusal, s.boot(t, "prod --accept-risk DataOverwritten,GuestRunning,QuorumLoss"))
-	require.Regexp(t, refusal, s.run(t, "power off prod --all --accept-risk ResetRefused"))
-	require.Zero(t, s.writes.Load())
-	require.Contains(t, s.run(t, "power off vm/prod-0 --force"), "prod-0: Off\n")
+	require.Contains(t, s.run(t, "power off vm/prod-1 --force"), "prod-1: Off\n")
+	s.awaitSystem(t, "prod-0", func(r resource) bool {
+		return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 0 })
+	})
+	s.ask = func(_ context.Context, question string) (string, error) {
+		require.Contains(t, question, "no quorum without this member")
+		return "y", nil
+	}
+	require.Contains(t, s.boot(t, "prod --member prod-0"), "prod-0: started")
+}
+
+func TestMemberThatGoesDownAfterTheChecksIsNotAccepted(t *testing.T) {
+	var s *testEnv
+	var isHealthy atomic.Bool
+	s = newTestEnv(t, func(r *http.Request) int {
+		if isHealthy.Load() && isWrite(r) {
+			s.setMetadata(t, 1, "labels", markers.Cluster, "other")
+		}
+		return 0
+	})
+	s.makeHealthy(t, "Refuse")
+	isHealthy.Store(true)
+	require.Regexp(t, "Reset protection.*use --accept-risk QuorumLoss", s.run(t, "power off vm/prod-0 --force"))
 }
 
 func TestRestartsInALoopTakeDownOnlyOneUnmanagedMember(t *testing.T) {
-	for protection, refusal := range map[string]string{"Refuse": "Reset protection refuses", "Warn": "use --accept-risk QuorumLoss"} {
+	for protection, refusal := range map[string]string{"Refuse": "use --accept-risk QuorumLoss", "Warn": "use --accept-risk QuorumLoss"} {
 		t.Run(protection, func(t *testing.T) {
 			s := newTestEnv(t, passThrough)
 			patch := func(name, format string, args ...any) {

@@ -12,13 +12,14 @@ const firmwareField = "spec.template.spec.domain.firmware.bootloader"
 
 var restartRemedy = "To cut its power and restart it, use " + acceptFlag(risk.GuestRunning) + "."
 
-// remedies has each of the server's remedies in the terms of boot and replace.
+// remedies has each of the server's remedies in the terms of the commands.
 var remedies = map[remedy.ID]string{
 	remedy.SetImageLogin:     "Use --iso-username, with the password in --iso-password-file.",
 	remedy.CorrectImageLogin: "Check --iso-username and its password.",
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
 	remedy.OverwriteData:     "To go ahead anyway, use " + acceptFlag(risk.DataOverwritten) + ".",
+	remedy.AcceptQuorumLoss:  "To go ahead anyway, use " + acceptFlag(risk.QuorumLoss) + ".",
 	remedy.Restart:           restartRemedy,
 	remedy.ForceRestart:      restartRemedy,
 	remedy.UseBIOS:           "Use an ISO for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",

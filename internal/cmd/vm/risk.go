@@ -26,7 +26,22 @@ func (c *consent) addTo(cmd *cobra.Command) {
 // with returns a copy that also accepts the risk.
 func (c consent) with(id risk.ID) consent { return append(slices.Clone(c), string(id)) }
 
+// withAll returns a copy that also accepts those of the risks that need consent.
+func (c consent) withAll(risks []risk.Risk) consent {
+	for _, r := range risks {
+		if r.Consent != "" && !c.covers(r.ID) {
+			c = c.with(r.ID)
+		}
+	}
+	return c
+}
+
 func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
+
+// oem returns the parameter Oem of an action, which tells the server what the user has accepted.
+func (c consent) oem() object {
+	return object{"KubeVirt": object{"AcceptedRisks": append(consent{}, c...)}} // an empty list, and not null
+}
 
 // acceptFlag returns the flag that accepts the risks, as the user would type it.
 func acceptFlag(ids ...risk.ID) string {
@@ -59,10 +74,6 @@ func (t *tracker) countSiblingsWith(id risk.ID, all []*tracker) (n int) {
 
 func (r resource) hasRisk(id risk.ID) bool {
 	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
-}
-
-func (r resource) needsConsent(id risk.ID) bool {
-	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id && r.Consent != "" })
 }
 
 // withoutRisk returns a copy that lacks the risks with that ID.

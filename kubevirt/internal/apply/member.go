@@ -2,12 +2,15 @@ package apply
 
 import (
 	"context"
+	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // ReadQuorum counts m as it is, and the other members of its control plane as [Client.ReadMembers] finds them.
@@ -23,6 +26,37 @@ func (c *Client) ReadQuorum(ctx context.Context, m *model.Machine) (model.Quorum
 		}
 	}
 	return model.CountQuorum(machines).For(m, machines), nil
+}
+
+// launcherPod holds what shows whether a guest's pod has been evicted.
+type launcherPod struct {
+	Metadata metav1.ObjectMeta
+	Spec     struct{ NodeName string }
+	Status   struct{ Phase corev1.PodPhase }
+}
+
+// WithEvictions returns the members of a control plane with the evictions that their VMIs do not show yet. It makes one
+// request. The permission to list pods is optional, so its denial is no error.
+func (c *Client) WithEvictions(ctx context.Context, members []*model.Machine) ([]*model.Machine, error) {
+	var pods struct{ Items []launcherPod }
+	launchers := selector{"labelSelector", "kubevirt.io=virt-launcher," + markers.Cluster + "=" + members[0].ControlPlane()}
+	if err := c.list(ctx, kubeapi.PodPath(members[0].Namespace), launchers, &pods); err != nil && !apierrors.IsForbidden(err) {
+		return nil, err
+	}
+	members = slices.Clone(members)
+	for _, pod := range pods.Items {
+		if pod.Metadata.DeletionTimestamp == nil || pod.Status.Phase != corev1.PodRunning {
+			continue
+		}
+		// The pod on another node belongs to a live migration.
+		runsInPod := func(m *model.Machine) bool {
+			return m.IsReady() && m.VMI.UID == pod.Metadata.Labels["kubevirt.io/created-by"] && m.VMI.Node == pod.Spec.NodeName
+		}
+		if i := slices.IndexFunc(members, runsInPod); i >= 0 {
+			members[i] = members[i].AsEvicted(c.Now())
+		}
+	}
+	return members, nil
 }
 
 // ReadClaimUID returns the UID of a PVC, or "" if there is none. The permission to read PVCs is optional, so its denial

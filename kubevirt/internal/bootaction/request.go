@@ -2,6 +2,7 @@ package bootaction
 
 import (
 	"context"
+	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -56,7 +57,8 @@ func (request *Request) repeats(a *model.BootAction) bool {
 	sameSource := a.Medium.Image == request.Medium.Image && a.Medium.UserName == request.Medium.UserName
 	sameUpload := request.UploadID == "" || request.UploadID == a.Medium.Fingerprint
 	sameVerification := request.Medium.Verify == nil || *request.Medium.Verify != a.Medium.Unverified
-	return sameSource && sameUpload && sameVerification && a.Reset == request.Reset && a.OverwriteData == request.OverwriteData
+	sameConsent := a.OverwriteData == request.OverwriteData && slices.Equal(a.Accepted, request.Accepted)
+	return sameSource && sameUpload && sameVerification && sameConsent && a.Reset == request.Reset
 }
 
 // store replaces an action that is still importing, since that has changed nothing.
@@ -68,6 +70,7 @@ func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) 
 	action = model.NewBootAction(m, r.NewID(), image.Medium(m))
 	action.Reset = request.Reset
 	action.OverwriteData = request.OverwriteData
+	action.Accepted = request.Accepted
 	action.Blank = r.isBlank(ctx, m)
 	if err := r.dryRunApply(ctx, m, action); err != nil || request.DryRun {
 		retry, err = r.ClassifyError(m, plan.Call{}, err)

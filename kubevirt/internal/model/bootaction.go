@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -24,6 +25,8 @@ type BootAction struct {
 	Medium        *Medium           `json:"medium"`
 	Reset         redfish.ResetType `json:"reset"`
 	OverwriteData bool              `json:"overwriteData,omitempty"`
+	// Accepted is nil if the request had no list of risks.
+	Accepted risk.Accepted `json:"acceptedRisks,omitzero"`
 	// Blank is true if the disks were known to hold no data at the time of the request.
 	Blank bool `json:"blank,omitempty"`
 	// Previous is what undoing the action restores.

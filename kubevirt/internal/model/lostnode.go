@@ -47,3 +47,11 @@ func (m *Machine) trackLostNode() {
 	ready := m.notReady()
 	m.nodeLost = ready != nil && (ready.Reason == "" || ready.Reason == podTerminating && m.nodeLost && m.origin.uid == m.VMI.UID)
 }
+
+// AsEvicted returns the machine as it will be once KubeVirt has noticed that the pod of its VMI is terminating.
+func (m *Machine) AsEvicted(since time.Time) *Machine {
+	vmi, next := *m.VMI, *m
+	vmi.Conditions = PackConditions(Condition{Kind: "Ready", Status: "False", Reason: podTerminating, Since: since})
+	next.VMI = &vmi
+	return &next
+}

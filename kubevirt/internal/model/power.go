@@ -181,6 +181,8 @@ const (
 	ProtectionOff Protection = iota
 	ProtectionWarn
 	ProtectionRefuse
+	// ProtectionDefault is no value of the annotation. See [Machine.Protection].
+	ProtectionDefault
 )
 
 // protections parses [markers.ResetProtection].

@@ -17,41 +17,33 @@ type Quorum struct {
 	Members, Healthy, Voting uint8
 	// Restarting counts the voting members that restart as soon as an image has been imported.
 	Restarting uint8
+	// Others counts the voters that are not members, and OthersWorking those of them that pass every check.
+	Others, OthersWorking uint8
+	// HasFailure is true if a voter is meant to work and does not. See [Machine.hasFailed].
+	HasFailure bool
 }
 
-// Needed returns how many members etcd needs.
-func (q Quorum) Needed() int { return record.Majority(int(q.Members)) }
+// Voters returns the size of etcd.
+func (q Quorum) Voters() int { return int(q.Members) + int(q.Others) }
 
-// Without returns the tally once m, whose summary q is, has gone down along with those that are about to restart.
+// Needed returns how many voters etcd needs.
+func (q Quorum) Needed() int { return record.Majority(q.Voters()) }
+
+// Without returns the tally of all voters once m, whose summary q is, has gone down along with those that are about to
+// restart.
 func (q Quorum) Without(m *Machine) record.Tally {
-	rest := record.Tally{Members: int(q.Members), Voting: int(q.Voting - q.Restarting)}
+	rest := record.Tally{Members: q.Voters(), Voting: int(q.Voting-q.Restarting) + int(q.OthersWorking)}
 	if m.KeepsVoting() {
 		rest.Voting--
 	}
 	return rest
 }
 
-// LacksOthers reports whether a member other than m, whose summary q is, is not known to go on voting.
+// LacksOthers reports whether a voter other than m, whose summary q is, is not known to go on voting.
 func (q Quorum) LacksOthers(m *Machine) bool {
 	isUncounted := q.Members == 0
 	rest := q.Without(m)
 	return isUncounted || rest.Voting < rest.Members-1
-}
-
-// Protects reports whether reset protection lets m, whose summary q is, go down only while all other members vote. A
-// first installation has no quorum to lose.
-func (q Quorum) Protects(m *Machine) bool {
-	return m.HasResetProtection() && q.State != record.QuorumNotEstablished
-}
-
-// HasResetProtection is false for a member that is down, so that it can always be fenced.
-func (m *Machine) HasResetProtection() bool {
-	isAnnotatedMember := m.ControlPlane() != "" && m.VM.Protection != ProtectionOff
-	if !isAnnotatedMember {
-		return false
-	}
-	// A guest that is warming up may hang in its boot, like one that has yet to pass its probe.
-	return m.IsReady() && !m.IsWarmingUp() && m.MemberPhase().IsUp()
 }
 
 // IsVoting reports whether the member counts towards quorum now.
@@ -90,10 +82,31 @@ func CountQuorum(machines []*Machine) Quorum {
 	}
 	tally.Members = int(q.Members)
 	tally.Voting = int(q.Voting)
-	tally.Established = isEstablished(machines, q.Needed())
+	tally.Established = isEstablished(machines, record.Majority(tally.Members))
 	q.State = withTargetQuorum(tally.State(), members)
+	return q.withOtherVoters(machines)
+}
+
+// withOtherVoters leaves State as it is. The controller writes the reports one after the other, so they may differ for a
+// moment. The worst of each count then holds.
+func (q Quorum) withOtherVoters(machines []*Machine) Quorum {
+	var voters, notWorking int
+	for _, m := range machines {
+		if report := m.memberReport(); report != nil {
+			others := report.OtherVoters
+			down := boundedCount(others.Failing) + boundedCount(others.Unknown)
+			voters = max(voters, boundedCount(others.Working)+down)
+			notWorking = max(notWorking, down)
+			q.HasFailure = q.HasFailure || others.Failing > 0
+		}
+	}
+	q.Others = uint8(voters)
+	q.OthersWorking = uint8(voters - notWorking)
 	return q
 }
+
+// boundedCount limits a number from an annotation, which the VM's owner can edit.
+func boundedCount(n int) int { return min(max(n, 0), MaxMembers) }
 
 // withTargetQuorum corrects a count by what the controller has learned from the target cluster. The controller may be down,
 // so that holds only while every member is as it has reported. It changes the state alone, and so permits no reset.
@@ -149,13 +162,21 @@ func (q Quorum) For(m *Machine, machines []*Machine) Quorum {
 	if q.Members == 0 || !mayVote || isMember(m, machines) {
 		return q
 	}
+	if q.OthersWorking > 0 { // that may be its own Node, which must not vote in its place
+		q.Others--
+		q.OthersWorking--
+	}
 	return q.with(m)
 }
 
 // with counts one more member, which is nil if its VM is missing. It leaves State as it is.
 func (q Quorum) with(m *Machine) Quorum {
 	q.Members++
-	if m == nil || !m.IsVoting() {
+	if m == nil {
+		return q
+	}
+	q.HasFailure = q.HasFailure || m.hasFailed()
+	if !m.IsVoting() {
 		return q
 	}
 	q.Voting++

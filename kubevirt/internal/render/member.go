@@ -65,7 +65,7 @@ func quorumRisks(m *model.Machine, q model.Quorum) (list []risk.Risk) {
 	rest := q.Without(m)
 	count := describeCount(m, q)
 	switch {
-	case q.Members == 1:
+	case q.Voters() == 1:
 		return []risk.Risk{risk.New(risk.QuorumLoss, "This is the only member of its control plane, so the cluster is down without it.", "")}
 	case rest.Spare() < 0:
 		return []risk.Risk{quorumLoss("The control plane has no quorum without this member: " + count)}
@@ -74,7 +74,7 @@ func quorumRisks(m *model.Machine, q model.Quorum) (list []risk.Risk) {
 	}
 	if m.KeepsVoting() {
 		spare := rest.Spare() + 1 // with this member
-		message := fmt.Sprintf("The control plane has no quorum without these members: it needs %d of its %d, and can spare %d now.", q.Needed(), q.Members, spare)
+		message := fmt.Sprintf("The control plane has no quorum without these members: it needs %d of its %d, and can spare %d now.", q.Needed(), q.Voters(), spare)
 		together := risk.New(risk.QuorumLoss, message, "Take them down one at a time.")
 		together.MinSystems = spare + 1
 		list = append(list, together)
@@ -86,18 +86,22 @@ func quorumLoss(message string) risk.Risk {
 	return risk.New(risk.QuorumLoss, message, "Wait until the other members are healthy.")
 }
 
-// protectionRisks announces what reset protection will refuse, so that a client does not stop halfway through several VMs.
+// protectionRisks returns QuorumLoss where Refuse is stricter than [quorumRisks], so that a client asks for the consent that
+// passes, and does not stop halfway through several VMs. The default protection refuses only what ends quorum.
 func protectionRisks(m *model.Machine, q model.Quorum) []risk.Risk {
-	refuses := q.Protects(m) && m.VM.Protection == model.ProtectionRefuse
-	switch {
-	case !refuses, q.Members == 1:
+	spare := q.Without(m).Spare()
+	if !q.Protects(m) || m.Protection() != model.ProtectionRefuse || spare < 0 {
 		return nil
-	case q.LacksOthers(m):
-		return []risk.Risk{risk.New(risk.ResetRefused, "Reset protection refuses this while another member is down.",
-			"Wait until the other members are healthy, or set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn.")}
-	default:
-		return []risk.Risk{secondResetRefused()}
 	}
+	if q.RefusesReset(m) {
+		return []risk.Risk{quorumLoss("Reset protection refuses this while another member is down.")}
+	}
+	if spare == 0 { // two members break quorum
+		return nil
+	}
+	together := risk.New(risk.QuorumLoss, "Reset protection lets only one member go down at a time.", "Take them down one at a time.")
+	together.MinSystems = 2
+	return []risk.Risk{together}
 }
 
 // mayBeInstalled includes a stalled member, which may be a working one that has no guest agent.
@@ -111,7 +115,11 @@ func describeCount(m *model.Machine, q model.Quorum) string {
 	if m.IsAboutToRestart() {
 		restarting--
 	}
-	count := fmt.Sprintf("it needs %d of its %d members, and %s known to be healthy", q.Needed(), q.Members, describeOthers(q.Without(m).Voting))
+	voters := "members"
+	if q.Others > 0 {
+		voters = fmt.Sprintf("etcd voters (%d outside its VMs)", q.Others)
+	}
+	count := fmt.Sprintf("it needs %d of its %d %s, and %s known to be healthy", q.Needed(), q.Voters(), voters, describeOthers(q.Without(m).Voting))
 	if restarting > 0 {
 		return fmt.Sprintf("%s, apart from %d about to restart from an image.", count, restarting)
 	}

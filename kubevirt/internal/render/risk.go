@@ -129,14 +129,6 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 	return append(quorumRisks(m, m.Quorum), protectionRisks(m, m.Quorum)...)
 }
 
-// secondResetRefused is the risk of a member that reset protection lets go down, but not together with another.
-func secondResetRefused() risk.Risk {
-	r := risk.New(risk.ResetRefused, "Reset protection would stop one member and refuse the others.",
-		"Set spec.bmc.resetProtection, or the annotation reset-protection of unmanaged VMs, to Warn until they are running again.")
-	r.MinSystems = 2
-	return r
-}
-
 // guestRisks are about what runs now.
 func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []risk.Risk) {
 	if power != redfish.PowerOff && !m.RunsOnlyFailedAttempt(in.Now) {

@@ -3,7 +3,7 @@ import { request } from './api.js';
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { stableId, systemUri } from './redfish.js';
-import { hasNewRisk, riskNotices, risksOf } from './risk.js';
+import { acceptedRisks, hasNewRisk, riskNotices, risksOf } from './risk.js';
 import { systemCount } from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
@@ -21,7 +21,8 @@ import { systemCount } from './widgets.js';
  * @property {Omit<import('./dialog.js').Question, 'signal'>} question
  * @property {import('./dom.js').Child} [subtitle] Stands above the risks, whereas the content follows them.
  * @property {import('./dom.js').Child[]} content
- * @property {(system: System) => Post} post Called for each system once the user has confirmed.
+ * @property {(system: System, Oem: object) => Post} post Called for each system once the user has confirmed. Oem is
+ *   the parameter that lists the risks that were accepted for it.
  */
 
 /**
@@ -49,7 +50,7 @@ export async function confirmAction(action, ids, signal) {
     if (!confirmed) return [];
     if (action.kind) systems = await readSystems(ids);
     if (!hasNewRisk(risksToShow(action, systems), risks)) {
-      return systems.map((system) => ({ ...post(system), system }));
+      return systems.map((system) => ({ ...post(system, acceptedRisks(risks, system)), system }));
     }
   }
 }

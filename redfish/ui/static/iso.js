@@ -49,12 +49,13 @@ function propose(image, systems, subject) {
     question: { title: `Boot ${subject} from this ISO?`, action: 'Boot' },
     subtitle: el('code', {}, image.Image),
     content,
-    post: (system) => ({
+    post: (system, Oem) => ({
       uri: `${systemUri(stableId(system))}/Actions/Oem/KubeVirt.BootImage`,
       body: {
         ...image,
         ResetType: resetType(system, force.checked),
         OverwriteData: needsConsent(system, 'DataOverwritten'), // the user has ticked the box in that risk
+        Oem,
       },
     }),
   };

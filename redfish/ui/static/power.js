@@ -62,9 +62,9 @@ export function resetAction({ type, label, kind, effect }) {
     propose: (_, subject) => ({
       question: { title: `${label} ${subject}?`, action: label, danger: isForced },
       content: [el('p', {}, effect)],
-      post: (system) => ({
+      post: (system, Oem) => ({
         uri: `${systemUri(stableId(system))}/Actions/ComputerSystem.Reset`,
-        body: { ResetType: type },
+        body: { ResetType: type, Oem },
       }),
     }),
   };

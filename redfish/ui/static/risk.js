@@ -48,6 +48,12 @@ export function overrideRisks(target, system) {
     .map((risk) => ({ ...risk, system: stableId(system) }));
 }
 
+/** Returns the parameter Oem for a system, once the user has ticked every box. @param {Found[]} shown @param {System} system */
+export function acceptedRisks(shown, system) {
+  const accepted = shown.filter((risk) => risk.Consent && risk.system === stableId(system));
+  return { KubeVirt: { AcceptedRisks: distinct(accepted.map((risk) => risk.Id)) } };
+}
+
 /** @param {Found[]} current @param {Found[]} shown */
 export function hasNewRisk(current, shown) {
   return current.some((risk) => !shown.some((other) => covers(other, risk)));
