@@ -175,7 +175,8 @@ func TestNamespaceBecomesSecondOwnerWithoutBlockingTheRest(t *testing.T) {
 }
 
 func TestSecretOfAPreviousControlPlaneIsTakenOver(t *testing.T) {
-	p := newOwnedPlane(t, func(*v1alpha1.VirtualizedControlPlaneSpec) {})
+	// An annotation of the VMs would put their owners off until the next reconcile.
+	p := newOwnedPlane(t, func(s *v1alpha1.VirtualizedControlPlaneSpec) { s.BMC.ResetProtection = "Off" })
 	secret := p.dependents[2].(*corev1.Secret)
 	password := string(secret.Data[corev1.BasicAuthPasswordKey])
 	secret.OwnerReferences[0].UID = "previous"

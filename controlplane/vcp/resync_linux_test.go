@@ -103,6 +103,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 		s := &scope{Objects: o, group: quorum.Observe(o, f.Now())}
 		for _, m := range s.group.Members {
 			m.VM.Annotations[record.MemberAnnotation] = s.memberReport(m).String()
+			m.VM.Annotations[markers.ResetProtection] = "Warn"
 		}
 	}
 }
