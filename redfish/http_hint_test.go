@@ -93,7 +93,11 @@ func allInputs(t *testing.T, s writeEnv) []input {
 		owner, name, _ := strings.Cut(uri, "/Actions/")
 		_, parameters := readAction(t, s, owner, name)
 		for _, p := range parameters {
-			all = append(all, input{"POST " + uri, body, []string{p.Name}})
+			path := []string{p.Name}
+			if p.Name == "Oem" { // the rest of it is for other vendors
+				path = append(path, "KubeVirt", "AcceptedRisks")
+			}
+			all = append(all, input{"POST " + uri, body, path})
 		}
 	}
 	for uri, body := range map[string]string{accounts: otherUser, sessions: credentials("operator", password), subscriptions: subscriptionBody("")} {

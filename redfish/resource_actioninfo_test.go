@@ -32,8 +32,10 @@ func readAction(t *testing.T, s http.Handler, uri, name string) (map[string]any,
 func TestResetActionInfoMatchesAction(t *testing.T) {
 	s := redfish.New(options(newBackend()))
 	action, parameters := readAction(t, s, node0, "ComputerSystem.Reset")
-	require.Len(t, parameters, 1)
+	require.Len(t, parameters, 2)
 	require.True(t, parameters[0].Required)
+	require.Equal(t, "Oem", parameters[1].Name)
+	require.False(t, parameters[1].Required)
 	var allowed []any
 	for _, value := range parameters[0].AllowableValues {
 		allowed = append(allowed, value)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,6 +23,11 @@ import (
 )
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
+
+// removedDefaults are deliberate differences from the baseline. Each has a step in docs/reference/upgrade-notes.md.
+var removedDefaults = []string{
+	"v1alpha1.spec.bmc.resetProtection", // Warn let a reset end quorum during a drain
+}
 
 func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 	t.Parallel()
@@ -43,6 +49,9 @@ func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 		}
 		for path, want := range released.Fields {
 			got := fields[path]
+			if slices.Contains(removedDefaults, path) {
+				delete(want, "default")
+			}
 			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
 				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)
 				got["enum"] = want["enum"]

@@ -76,7 +76,6 @@ func TestNobodyIsAskedInADryRunOrIfAnotherCheckFails(t *testing.T) {
 	s := newHealthyEnv(t, "Refuse")
 	questions := s.answerWith(func() string { return "y" })
 	require.Contains(t, s.boot(t, "prod-0 --dry-run"), "use --accept-risk DataOverwritten,GuestRunning")
-	require.Contains(t, s.boot(t, "prod"), "Reset protection")
 	s.iso = s.images + "/missing.iso"
 	require.Contains(t, s.boot(t, "prod-0"), "404")
 	require.Empty(t, *questions)

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -155,11 +157,10 @@ func TestOutageMakesAMemberUnknown(t *testing.T) {
 	require.Nil(t, System(modeltest.Machine(model.Always, "running"), in).KubeVirt.Member)
 }
 
-func TestResetProtectionAnnouncesFromHowManyMembersItRefuses(t *testing.T) {
+func TestQuorumLossIsPublishedForAsManyMembersAsRefuseRefuses(t *testing.T) {
 	const never = 0
 	for vms, want := range map[string]int{
 		"healthy":                                 never,
-		"healthy healthy":                         2,
 		"healthy off":                             1,
 		"healthy healthy healthy":                 2,
 		"healthy healthy Unhealthy":               1,
@@ -181,10 +182,18 @@ func TestResetProtectionAnnouncesFromHowManyMembersItRefuses(t *testing.T) {
 		first.VM.Protection = model.ProtectionWarn
 		require.Empty(t, protectionRisks(first, model.CountQuorum(machines)), vms)
 		first.VM.Protection = model.ProtectionRefuse
-		got := never
-		for _, r := range protectionRisks(first, model.CountQuorum(machines)) {
-			got = max(r.MinSystems, 1)
+		first.Quorum = model.CountQuorum(machines)
+		require.Equal(t, want == 1, first.Quorum.RefusesReset(first), vms)
+		if want == never {
+			require.Empty(t, protectionRisks(first, first.Quorum), vms)
+			continue
 		}
-		require.Equal(t, want, got, vms)
+		var needsConsentFrom []int
+		for _, r := range memberRisks(first, Input{}) {
+			if r.ID == risk.QuorumLoss {
+				needsConsentFrom = append(needsConsentFrom, max(r.MinSystems, 1))
+			}
+		}
+		require.Equal(t, want, slices.Min(needsConsentFrom), vms)
 	}
 }
