@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
@@ -24,9 +24,6 @@ const (
 	resultWarned  = "warned"
 	resultRefused = "refused"
 )
-
-// claimTTL is how long a claim counts if its reset never shows.
-const claimTTL = time.Minute
 
 // maxClaimAttempts lets the resets of a whole control plane take turns. Each may lose the claim to, and then wait for, those
 // before it.
@@ -119,7 +116,7 @@ func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRe
 	if !request.mayBeRefused(m) {
 		return allowedReset{machine: m, count: count}, false, nil
 	}
-	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting.
+	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting or evicted.
 	if count.claimed != nil && m.Protection() == model.ProtectionDefault {
 		ctx, cancel := context.WithTimeout(ctx, liveReadAfter)
 		defer cancel()
@@ -129,7 +126,8 @@ func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRe
 	if !count.needsClaim() {
 		return allowedReset{machine: m, count: count}, false, nil
 	}
-	claim := &resetClaim{backend: b, on: count.claimHolder.Machine, member: m.Key, value: m.VMI.UID + " " + b.Now().UTC().Format(time.RFC3339Nano)}
+	value := record.ResetClaim(m.VMI.UID, b.Now().Add(record.ResetClaimTTL))
+	claim := &resetClaim{backend: b, on: count.claimHolder.Machine, member: m.Key, value: value}
 	err = b.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
 	retry, err = b.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err)
 	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, retry, err
@@ -202,7 +200,7 @@ func (s *system) countMembers(ctx context.Context, cluster string, request reset
 	}
 	count := &liveCount{member: m}
 	count.claimHolder = members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
-	claimed := claimedVMI(count.claimHolder.Claim, s.backend.Now())
+	claimed := record.ClaimedVMI(count.claimHolder.Claim, s.backend.Now())
 	count.quorum, count.down = model.CountForReset(m, machines, claimed)
 	for _, other := range machines {
 		if other.Key != m.Key && other.IsVoting() && other.VMI.UID == claimed {
@@ -249,21 +247,13 @@ func (s *system) listVisible(names []string) string {
 }
 
 // resetClaim announces a reset that has been allowed but may not show yet. All replicas write it to the first member,
-// and only if that is unchanged since they read the members, so of two concurrent resets one sees the other.
+// and only if that is unchanged since they read the members, so of two concurrent resets one sees the other. The eviction
+// guard does the same.
 type resetClaim struct {
 	backend *Backend
 	on      *model.Machine
 	member  model.Key
 	value   string
-}
-
-// claimedVMI returns the UID in a claim, or "" if the claim is absent, invalid or expired.
-func claimedVMI(claim string, now time.Time) string {
-	uid, text, _ := strings.Cut(claim, " ")
-	if since, err := time.Parse(time.RFC3339, text); err != nil || now.Sub(since).Abs() > claimTTL {
-		return ""
-	}
-	return uid
 }
 
 // release removes the claim if the reset shows or has certainly failed. Otherwise the claim expires.

@@ -34,8 +34,8 @@ const (
 	IdentityNamespace = Prefix + "identity-namespace"
 )
 
-// ResetClaim is the annotation on the first protected member of a control plane that announces a reset in progress. Its
-// value is the UID of the affected VMI, a space and an RFC 3339 time.
+// ResetClaim is the annotation on the first protected member of a control plane that announces a reset or an eviction
+// in progress. Its value is the UID of the affected VMI, a space and an RFC 3339 time.
 const ResetClaim = Prefix + "reset-claim"
 
 // Annotations that the controller sets on control-plane VMs.
