@@ -67,6 +67,9 @@ func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, 
 		if dryRun || !takesMemberDown {
 			return nil
 		}
+		if err := g.writeClaim(ctx, d); err != nil {
+			return err
+		}
 		admissions[vmi] = g.Now()
 		return g.writeAdmissions(ctx, lease, admissions)
 	})
@@ -105,6 +108,7 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	}
 	drains.Groups = append(drains.Groups, d.Group)
 	admissions.Mark(drains.Groups)
+	d.markClaimed(now)
 
 	d.Problem = drains.Check(d.Group, d.Member)
 	if d.Problem.Exists() {

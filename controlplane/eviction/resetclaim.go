@@ -1,0 +1,60 @@
+package eviction
+
+import (
+	"context"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+)
+
+// claimTimeout keeps a slow webhook for VMs from using up the guard's time.
+const claimTimeout = time.Second
+
+// claimHolder returns the member on whose VM the BMC server keeps [markers.ResetClaim], or nil if none is protected.
+func claimHolder(group *quorum.Group) *quorum.Member {
+	return group.First(func(m *quorum.Member) bool {
+		if m.VM == nil {
+			return false
+		}
+		protection := m.VM.Annotations[markers.ResetProtection]
+		return protection == "Warn" || protection == "Refuse"
+	})
+}
+
+// markClaimed counts another member as going down if its reset has been allowed, but does not show yet.
+func (d Decision) markClaimed(now time.Time) {
+	holder := claimHolder(d.Group)
+	if holder == nil {
+		return
+	}
+	claimed := record.ClaimedVMI(holder.VM.Annotations[markers.ResetClaim], now)
+	for _, m := range d.Group.Members {
+		if m != d.Member && m.MayVote() && string(m.Instance) == claimed {
+			m.Evicting = true
+		}
+	}
+}
+
+// writeClaim announces an allowed eviction to the BMC server, which cannot read the Lease. Both write the claim only if its
+// VM is as they have read it, so of a concurrent eviction and reset one sees the other. It returns only such a conflict: a
+// drain must not depend on KubeVirt's webhooks, whose pods it may just have evicted.
+func (g Gate) writeClaim(ctx context.Context, d Decision) error {
+	holder := claimHolder(d.Group)
+	if holder == nil || d.Group.OutOfScope {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
+	defer cancel()
+	claim := record.ResetClaim(string(d.Member.Instance), g.Now().Add(quorum.AdmissionTTL))
+	err := hosting.Change(ctx, g.Client, holder.VM, func(vm *kubevirtv1.VirtualMachine) { vm.Annotations[markers.ResetClaim] = claim })
+	if apierrors.IsConflict(err) {
+		return err
+	}
+	return nil
+}
