@@ -89,6 +89,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
       Image: `${images.url}/new.iso`,
       ResetType: 'ForceRestart',
       OverwriteData: true,
+      Oem: { KubeVirt: { AcceptedRisks: ['DataOverwritten', 'GuestRunning'] } },
     });
     await bootedFromCd('running');
     assert.equal((await server.redfish('GET', cd)).ImageName, 'new.iso');

@@ -28,6 +28,7 @@ function onDataVolume(vm) {
 const fleet = [
   onDataVolume(virtualMachine('cp1.disk-0', { controlPlane: 'disk', running: true })),
   ...controlPlane('refuse', 'Refuse'),
+  ...controlPlane('accept', 'Refuse'),
   ...['warn', 'late', 'sum', 'data', 'drain'].flatMap((name) => controlPlane(name)),
   virtualMachine('cp1.armed', { controlPlane: 'armed', running: true }),
   ...['a', 'b', 'c'].map((name) => virtualMachine(`cp1.batch-${name}`)),
@@ -56,15 +57,26 @@ const box = (page, name) => page.getByRole('checkbox', { name: `Select ${name}`,
 describe('control planes', { concurrency: 2 }, () => {
   test('a refused boot leaves neither an override nor an image for the next crash', async (t) => {
     const images = await serveImages(t);
-    await stopLastMember('refuse');
+    await healthy('refuse', 3);
     const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.refuse-0/boot' });
     await page.getByLabel('ISO URL').fill(`${images.url}/agent.iso`);
     await button(page, 'Boot from ISO').click();
-    await page.getByRole('dialog').getByText('Reset protection refuses this').waitFor();
+    await page.route('**/KubeVirt.BootImage', async (route) => {
+      await stopLastMember('refuse'); // too late for the dialog
+      await route.continue();
+    });
     await consent(page, 'Boot');
     await alert(page, /Boot from ISO failed.*Reset protection/).waitFor();
     assert.equal((await read('refuse-0')).Boot.BootSourceOverrideEnabled, 'Disabled');
     assert.equal((await read('refuse-0', '/VirtualMedia/Cd')).Inserted, false);
+  });
+
+  test('the accepted loss of quorum passes reset protection', async (t) => {
+    await stopLastMember('accept');
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.accept-0' });
+    await press(page, 'Force off');
+    await consent(page, 'Force off');
+    await power(page, 'Off').waitFor();
   });
 
   test('a member with data is booted only after a tick, with one request, and then counts as going down', async (t) => {
@@ -80,7 +92,8 @@ describe('control planes', { concurrency: 2 }, () => {
     assert.ok(await page.getByRole('dialog').isVisible());
     await consent(page, 'Boot');
     await button(page, 'Cancel boot').waitFor();
-    assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true }]);
+    const Oem = { KubeVirt: { AcceptedRisks: ['DataOverwritten', 'GuestRunning'] } };
+    assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true, Oem }]);
 
     await page.goto(`${server.url}/ui/#/systems/cp1.data-1/boot`);
     await heading(page, 'cp1.data-1').waitFor();

@@ -208,8 +208,7 @@ async function throughPage({ action, flag }, { t, name, image, risk, assertUncha
 
 describe('risks', { concurrency: 4 }, () => {
   test('the table has every risk, and the web UI every remedy', () => {
-    // Nothing goes ahead despite ResetRefused, so members.test.js has that one.
-    assert.deepEqual([...Object.keys(table), 'ResetRefused'].sort(), definitions.Risk.properties.Id.enum);
+    assert.deepEqual(Object.keys(table).sort(), definitions.Risk.properties.Id.enum);
     assert.deepEqual(Object.keys(remedies).sort(), definitions.Refusal.properties.RemedyId.enum);
   });
 
