@@ -192,7 +192,7 @@ test-lab-platforms: ## test installations and a control plane's life with the ru
 	LAB=1 $(TEST) -run ^TestPlatforms ./test/controlplane $(ARGS)
 
 .PHONY: test-lab-pool
-test-lab-pool: ## have Ironic run the example pool of workers, with feature gates on and off (downloads it; needs Debian 12)
+test-lab-pool: ## have Ironic run the example pool of workers, and Ironic and fence_redfish a control plane (downloads it; needs Debian 12)
 	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root LAB=1 $(TEST) -run ^TestLab ./test/clients $(ARGS)
 
 HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
