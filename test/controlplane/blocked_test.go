@@ -130,9 +130,6 @@ func TestStoppedControlPlaneBlocksNoDrainAndStartsTogether(t *testing.T) {
 	}
 	e.eventually("the members are protected", func() bool { return e.vm("cp-2").Annotations[markers.ResetProtection] != "" })
 	b.waitSystem("cp-0", `"HealthyMembers":3`)
-	require.Contains(t, power(1, "off", "--all"), "nothing was changed")
-	p.patchSpec("bmc: {resetProtection: Warn}")
-	p.waitHealthy()
 
 	power(0, "off", "--all")
 	p.waitCondition(v1alpha1.Available, "False", "Stopped")

@@ -215,6 +215,25 @@ func TestLostNodeBlocksMaintenanceUntilItRecovers(t *testing.T) {
 	p.waitHealthy()
 }
 
+func TestResetDirectlyAfterAnEvictionIsRefusedByDefault(t *testing.T) {
+	e := newEnv(t)
+	e.startOpenShift()
+	p := e.createHealthyPlane("cp", checksOpenShift)
+	b := e.startBMC()
+	b.waitSystem("cp-1", `"HealthyMembers":3`)
+	member := b.member("cp-1")
+	e.kubectl("cordon", p.host(0)).succeeds()
+	e.waitEvictable("cp-0")
+	e.controller.Kill()
+
+	require.NoError(t, e.evict("cp-0"))
+	refusal := member.Do(t, resetAction, harness.Raw(`{"ResetType": "ForceOff"}`))
+	require.Equal(t, http.StatusConflict, refusal.Status, refusal.Text)
+	require.Contains(t, refusal.Text, "Oem.KubeVirt.AcceptedRisks")
+	accepted := member.Do(t, resetAction, harness.Raw(`{"ResetType": "ForceOff", "Oem": {"KubeVirt": {"AcceptedRisks": ["QuorumLoss"]}}}`))
+	require.Equal(t, http.StatusOK, accepted.Status, accepted.Text)
+}
+
 func TestResetProtectionRejectsSecondReset(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp", "bmc: {resetProtection: Refuse}")
