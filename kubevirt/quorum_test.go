@@ -144,23 +144,37 @@ func toCached[W any, R model.Object, P model.Wire[W, R]](t *testing.T, object an
 	return cached, data
 }
 
-// newBackendWithMembers returns a backend that has cached the objects, and can read but not change them.
-func newBackendWithMembers(t *testing.T, o *quorum.Objects, pods ...json.RawMessage) *Backend {
+func newReadOnlyAPI(t *testing.T, o *quorum.Objects, pods ...json.RawMessage) readOnlyAPI {
 	t.Helper()
 	api := readOnlyAPI{"virtualmachines": {}, "virtualmachineinstances": {}, "pods": {}}
 	for i, pod := range pods {
 		api["pods"][strconv.Itoa(i)] = pod
 	}
-	b := newInMemoryBackend(t, api, modeltest.Machine(model.Halted, "ended"))
-	b.store.SetSynced("cp1", true)
 	for i := range o.Machines {
-		vm, data := toCached[model.WireVM, *model.VM](t, &o.Machines[i])
-		api["virtualmachines"][vm.Name] = data
-		b.store.SetVM(vm.Key, vm)
+		_, api["virtualmachines"][o.Machines[i].Name] = toCached[model.WireVM, *model.VM](t, &o.Machines[i])
 	}
 	for i := range o.Instances {
-		vmi, data := toCached[model.WireVMI, *model.VMI](t, &o.Instances[i])
-		api["virtualmachineinstances"][vmi.Name] = data
+		_, api["virtualmachineinstances"][o.Instances[i].Name] = toCached[model.WireVMI, *model.VMI](t, &o.Instances[i])
+	}
+	return api
+}
+
+// newBackendWithMembers returns a backend that has cached the objects, and can read but not change them.
+func newBackendWithMembers(t *testing.T, o *quorum.Objects, pods ...json.RawMessage) *Backend {
+	t.Helper()
+	return newBackendOn(t, newReadOnlyAPI(t, o, pods...), o)
+}
+
+func newBackendOn(t *testing.T, api http.RoundTripper, cached *quorum.Objects) *Backend {
+	t.Helper()
+	b := newInMemoryBackend(t, api, modeltest.Machine(model.Halted, "ended"))
+	b.store.SetSynced("cp1", true)
+	for i := range cached.Machines {
+		vm, _ := toCached[model.WireVM, *model.VM](t, &cached.Machines[i])
+		b.store.SetVM(vm.Key, vm)
+	}
+	for i := range cached.Instances {
+		vmi, _ := toCached[model.WireVMI, *model.VMI](t, &cached.Instances[i])
 		b.store.SetVMI(vmi.Key, vmi)
 	}
 	return b

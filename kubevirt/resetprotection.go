@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -62,6 +63,18 @@ type liveCount struct {
 	claimed *model.Machine
 }
 
+func newLiveCount(m *model.Machine, machines []*model.Machine, holder apply.Member, now time.Time) *liveCount {
+	count := &liveCount{member: m, claimHolder: holder}
+	claimed := record.ClaimedVMI(holder.Claim, now)
+	count.quorum, count.down = model.CountForReset(m, machines, claimed)
+	for _, other := range machines {
+		if other.Key != m.Key && other.IsVoting() && other.VMI.UID == claimed {
+			count.claimed = other
+		}
+	}
+	return count
+}
+
 // needsClaim reports whether a concurrent reset must learn of this one, which has been allowed.
 func (c *liveCount) needsClaim() bool {
 	isQuorumLeft := c.quorum.Without(c.member).Spare() >= 0
@@ -92,7 +105,7 @@ func (s *system) beginReset(ctx context.Context, request resetRequest) (_ allowe
 			return allowedReset{machine: m}, err
 		}
 		if count == nil {
-			continue // the label has changed
+			continue
 		}
 		if err := s.enforceProtection(count, request); err != nil {
 			return allowedReset{}, err
@@ -173,7 +186,8 @@ func (b *Backend) claimReset(ctx context.Context, m *model.Machine, request rese
 	return m, claim.release, nil
 }
 
-// countMembers returns the live machine. The count is nil unless that is still a protected member of this control plane.
+// countMembers returns the live machine. The count is nil if that is no longer a protected member of this control plane, or
+// if the members must be read again.
 func (s *system) countMembers(ctx context.Context, cluster string, request resetRequest) (*model.Machine, *liveCount, error) {
 	members, err := s.backend.client.ReadMembers(ctx, s.Namespace, cluster)
 	if err != nil {
@@ -198,13 +212,12 @@ func (s *system) countMembers(ctx context.Context, cluster string, request reset
 		}
 		machines[i] = m // its own eviction is no reason to refuse
 	}
-	count := &liveCount{member: m}
-	count.claimHolder = members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
-	claimed := record.ClaimedVMI(count.claimHolder.Claim, s.backend.Now())
-	count.quorum, count.down = model.CountForReset(m, machines, claimed)
-	for _, other := range machines {
-		if other.Key != m.Key && other.IsVoting() && other.VMI.UID == claimed {
-			count.claimed = other
+	holder := members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
+	count := newLiveCount(m, machines, holder, s.backend.Now())
+	// A member that was powered off after its VM was read looks evicted, and only the default rule tells those apart.
+	if request.mayBeRefused(m) && m.Protection() == model.ProtectionDefault && count.quorum.RefusesReset(m) {
+		if changed, err := s.backend.client.HasSpecChanged(ctx, machines); changed || err != nil {
+			return m, nil, err
 		}
 	}
 	return m, count, nil

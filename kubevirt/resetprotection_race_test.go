@@ -2,9 +2,13 @@ package kubevirt
 
 import (
 	"errors"
+	"net/http"
 	"strconv"
+	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
@@ -106,4 +110,30 @@ func TestBootImageKeepsTheAcceptedRisksUntilItsRestart(t *testing.T) {
 			b.requireOutcome(t, task, c.state, c.message)
 		})
 	}
+}
+
+// tearingAPI answers its first list of VMs from before, and everything else from after.
+type tearingAPI struct {
+	before, after readOnlyAPI
+	hasListedVMs  atomic.Bool
+}
+
+func (a *tearingAPI) RoundTrip(r *http.Request) (*http.Response, error) {
+	if strings.HasSuffix(r.URL.Path, "/virtualmachines") && !a.hasListedVMs.Swap(true) {
+		return a.before.RoundTrip(r)
+	}
+	return a.after.RoundTrip(r)
+}
+
+func TestPowerOffBetweenTwoReadsIsNotTakenForAnEviction(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		before := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
+		after := protectedMembers("", "healthy halted+evicted healthy", record.OtherVoters{})
+		after.Machines[1].Generation++
+		after.Machines[1].ResourceVersion = "2"
+		after.Instances[1].ResourceVersion = "3"
+		b := newBackendOn(t, &tearingAPI{before: newReadOnlyAPI(t, before), after: newReadOnlyAPI(t, after)}, before)
+		require.ErrorIs(t, b.tryReset(t, "prod-0", redfish.ResetForceOff), redfish.ErrUnavailable, "the reset has got as far as a write")
+	})
 }

@@ -44,7 +44,7 @@ type Member struct {
 // ReadMembers is ReadLive for all VMs of a control plane, in the order of their names. It makes two requests, and two
 // more for each VM that has no VMI with the control plane's label.
 func (c *Client) ReadMembers(ctx context.Context, namespace, cluster string) ([]Member, error) {
-	live, err := c.readSelected(ctx, namespace, selector{"labelSelector", markers.Cluster + "=" + cluster})
+	live, err := c.readSelected(ctx, namespace, byControlPlane(cluster))
 	if err != nil {
 		return nil, err
 	}
@@ -95,6 +95,10 @@ func (c *Client) ReadVolume(ctx context.Context, k model.Key) (*model.Volume, er
 type selector struct{ parameter, value string }
 
 func byName(name string) selector { return selector{"fieldSelector", "metadata.name=" + name} }
+
+func byControlPlane(name string) selector {
+	return selector{"labelSelector", markers.Cluster + "=" + name}
+}
 
 // list makes a consistent read. The service has no permission to get single objects.
 func (c *Client) list(ctx context.Context, path string, by selector, into any) error {

@@ -59,6 +59,17 @@ func (c *Client) WithEvictions(ctx context.Context, members []*model.Machine) ([
 	return members, nil
 }
 
+// HasSpecChanged reports whether the VM of any member of a control plane has a newer spec by now. It makes one request.
+func (c *Client) HasSpecChanged(ctx context.Context, members []*model.Machine) (bool, error) {
+	var vms metav1.PartialObjectMetadataList
+	if err := c.list(ctx, kubeapi.VMPath(members[0].Namespace), byControlPlane(members[0].ControlPlane()), &vms); err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(vms.Items, func(vm metav1.PartialObjectMetadata) bool {
+		return slices.ContainsFunc(members, func(m *model.Machine) bool { return m.IsVM(string(vm.UID)) && m.VM.Generation < vm.Generation })
+	}), nil
+}
+
 // ReadClaimUID returns the UID of a PVC, or "" if there is none. The permission to read PVCs is optional, so its denial
 // is no error.
 func (c *Client) ReadClaimUID(ctx context.Context, k model.Key) (uid string, readable bool, err error) {
