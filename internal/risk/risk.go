@@ -23,10 +23,6 @@ const (
 	InstallerNeedsImage ID = "InstallerNeedsImage"
 )
 
-// ResetRefused comes from a server whose reset protection will refuse the action and ignores [Accepted], as that of
-// 81e7ac00 does. A client must then send nothing, or it would stop halfway through a control plane.
-const ResetRefused ID = "ResetRefused"
-
 // Risks that are only shown, because they often do no harm, and destroy nothing that was meant to last.
 const (
 	QuorumReduced         ID = "QuorumReduced"

@@ -2,7 +2,6 @@ package vm
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"log"
 	"slices"
@@ -66,9 +65,6 @@ func (t *tracker) readBefore(ctx context.Context) (err error) {
 }
 
 func (t *tracker) checkChange(ctx context.Context, c change, risks []risk.Risk) error {
-	if i := slices.IndexFunc(risks, func(r risk.Risk) bool { return r.ID == risk.ResetRefused }); i >= 0 {
-		return errors.New(text.Printable(risks[i].String()))
-	}
 	return t.tryBriefly(ctx, func(ctx context.Context) error {
 		remaining, err := t.operation.check(ctx, risks)
 		if err != nil {
