@@ -49,7 +49,7 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 
 var lostRaceRetry = wait.Backoff{Steps: 5, Duration: 10 * time.Millisecond, Jitter: 0.1}
 
-// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes seven API calls and
+// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes eight API calls and
 // one per disk, and repeats them if another eviction is admitted meanwhile.
 func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
 	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }

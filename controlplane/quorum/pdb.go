@@ -119,12 +119,26 @@ func (g *Group) withAllGuestsBack() *Group {
 // requires every member, and for guests without an agent, whose pods are never ready. It is not relaxed for one eviction,
 // because it must hold while the controller is down. Instead the pod is deleted when [Group.CheckRestart] allows it.
 func (g *Group) BudgetBlocks(m *Member) bool {
-	ready := g.countLabeled(func(other *Member) bool { // the PDB does not see a pod that has lost its label
-		return other != m && readiness(other.Pod).Status == corev1.ConditionTrue && other.Pod.Labels[markers.Cluster] == g.Name
-	})
 	required := max(vmpolicy.MinAvailable(len(g.Members)), g.enforcedMinAvailable)
 	if !g.OutOfScope {
 		required = max(required, g.MinAvailable()) // the controller may have raised it since it was read
 	}
-	return g.Managed && ready < required
+	return g.Managed && g.readyPodsBesides(m) < required
+}
+
+// PDBDenial returns why the controller's PDB keeps a running member while nobody deletes its pod.
+func (g *Group) PDBDenial(m *Member) problem.Problem {
+	ready := g.readyPodsBesides(m)
+	if !m.MayVote() || ready >= g.enforcedMinAvailable {
+		return problem.None
+	}
+	detail := fmt.Sprintf("PodDisruptionBudget %s requires %d ready pods and would have %d without %s, and the eviction guard is unreachable",
+		g.Name, g.enforcedMinAvailable, ready, m.Name)
+	return problem.New(problem.PDBDenies, detail, "bring the controller back, or check the other members and delete this one's pod")
+}
+
+func (g *Group) readyPodsBesides(m *Member) int {
+	return g.countLabeled(func(other *Member) bool { // the PDB does not see a pod that has lost its label
+		return other != m && readiness(other.Pod).Status == corev1.ConditionTrue && other.Pod.Labels[markers.Cluster] == g.Name
+	})
 }

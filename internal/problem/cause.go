@@ -213,6 +213,9 @@ const (
 	// PDBUnsatisfiable means that a PodDisruptionBudget of the members would allow no eviction even if all of them were
 	// ready. For VMs, it needs a `minAvailable` that is an integer and leaves one member to spare.
 	PDBUnsatisfiable Cause = "PDBUnsatisfiable"
+	// PDBDenies means that the control plane's PodDisruptionBudget keeps the member, and the eviction guard, which would take
+	// the member past it, is unreachable.
+	PDBDenies Cause = "PDBDenies"
 	// SeveralPDBs means that more than one PodDisruptionBudget selects the members, and Kubernetes evicts no such pod.
 	// Keep only one.
 	SeveralPDBs Cause = "SeveralPDBs"

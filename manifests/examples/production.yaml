@@ -22,7 +22,6 @@ spec:
   deletionProtection: true
   bmc:
     url: https://bmc.apps.hosting.example.com
-    resetProtection: Refuse
   cluster:
     domain: prod-east.example.com
     machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/reference/control-planes.md

@@ -86,7 +86,9 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	e.remove(p.object())
 	e.eventually("the control plane is deleted", func() bool { return p.object().Name == "" })
 
-	e.create("%s", e.run(0, append(adopt, "--dry-run")...))
+	dryRun := e.start(append(adopt, "--dry-run")...)
+	require.Contains(t, dryRun.Finish(e, 0), "drains and rollouts will wait")
+	e.create("%s", dryRun.Out.String())
 	require.Contains(t, p.waitCondition(v1alpha1.Provisioned, "False", "AwaitingAdoption"), "to adopt them")
 	require.Empty(t, e.vm("master-0").OwnerReferences)
 	e.run(0, adopt...)
@@ -94,6 +96,8 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, []string{"hand"}, e.pdbNames())
 	require.Equal(t, before, e.instancesOfMasters())
+	p.waitCondition(v1alpha1.Drainable, "False", "TargetClusterNotConnected")
+	p.patchSpec("acceptedRules: [etcd-health]")
 	e.run(0, "rolling-restart", "hand", "-n", e.namespace, "--member", "master-1", "--timeout", harness.Timeout.String())
 	require.NotNil(t, e.vmi("master-1").Spec.ReadinessProbe)
 	require.Equal(t, markers.MemberPriorityClass, e.vmi("master-1").Spec.PriorityClassName)
@@ -118,7 +122,7 @@ func TestAdoptedMembersKeepTheirIdentityAndDisks(t *testing.T) {
 	harness.Consistently(e, 2*time.Second, func() bool { return e.vm("master-0").Spec.Template.Spec.ReadinessProbe == nil }, "the template waits for a restart")
 	require.Equal(t, before, e.instancesOfMasters())
 
-	p.patchSpec("memory: 5Gi")
+	p.patchSpec("{memory: 5Gi, acceptedRules: [etcd-health]}")
 	e.eventually("all have restarted", func() bool { return e.vmi("master-2").UID != before[2] })
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	spec := e.vmi("master-0").Spec

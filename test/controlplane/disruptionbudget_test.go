@@ -59,6 +59,9 @@ func TestPDBKeepsAMemberWhosePVCIsBeingDeleted(t *testing.T) {
 	p.waitMinAvailable(3)
 	e.controller.Kill()
 	require.ErrorContains(t, e.evict("cp-0"), deniedByPDB)
+	require.ErrorContains(t, e.evict("cp-1"), deniedByPDB)
+	require.Contains(t, e.run(3, "check-drain", p.host(1)), "PodDisruptionBudget cp requires 3 ready pods")
+	require.Regexp(t, p.host(1)+` +yes +- +1 +no`, e.run(0, "status"))
 
 	e.startController()
 	require.Contains(t, e.run(0, "check-drain", p.host(1)), "can be drained now")
@@ -142,4 +145,30 @@ func TestOrphanedPDBGetsItsOrdinaryValue(t *testing.T) {
 	e.eventually("the control plane is gone", func() bool { return p.object().Name == "" })
 	p.waitMinAvailable(2)
 	e.drain(host).succeeds()
+}
+
+// These are the commands of the guide for maintenance.
+func TestAdministratorGetsANodeBackWithoutTheController(t *testing.T) {
+	for name, command := range map[string]func(host string) []string{
+		"lower the PDB": func(string) []string {
+			return []string{"patch", "pdb", "cp", "--type", "merge", "-p", `{"spec":{"minAvailable":2}}`}
+		},
+		"delete the pod": func(host string) []string {
+			return []string{"delete", "pod", "-l", "vcp-cluster=cp", "--field-selector", "spec.nodeName=" + host}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := newEnv(t)
+			p := e.createHealthyPlane("cp", "acceptedRules: null")
+			p.waitMinAvailable(3)
+			e.controller.Kill()
+			drain := e.drain(p.host(0))
+			e.waitOutput(drain, deniedByPDB)
+			e.kubectl(command(p.host(0))...).succeeds()
+			drain.succeeds()
+
+			e.startController()
+			p.waitMinAvailable(3)
+		})
+	}
 }

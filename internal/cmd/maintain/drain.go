@@ -1,6 +1,7 @@
 package maintain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -109,7 +110,7 @@ func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings 
 func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []problem.Problem {
 	blockers := cluster.Blockers(nodes, false)
 	if len(blockers) == 0 && !ptr.Deref(guardReachable, false) {
-		blockers = kubeVirtRefusals(cluster, nodes)
+		blockers = refusalsWithoutGuard(cluster, nodes, guardReachable != nil)
 	}
 	for _, g := range cluster.Groups {
 		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
@@ -127,11 +128,19 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 	return blockers
 }
 
-// kubeVirtRefusals includes the members whose pods the guard would delete if it were reachable.
-func kubeVirtRefusals(cluster *maintenance.Cluster, nodes []string) (all []problem.Problem) {
+// refusalsWithoutGuard includes the members whose pods the guard would delete if it were reachable. A PDB counts only if the
+// guard is known to be down, because it is meant to be bypassed.
+func refusalsWithoutGuard(cluster *maintenance.Cluster, nodes []string, isGuardDown bool) (all []problem.Problem) {
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
-			if p := g.KubeVirtRefusal(m, nodes...); p.Exists() && slices.Contains(nodes, m.Host) {
+			if !slices.Contains(nodes, m.Host) {
+				continue
+			}
+			p := g.KubeVirtRefusal(m, nodes...)
+			if isGuardDown {
+				p = cmp.Or(p, g.PDBDenial(m))
+			}
+			if p.Exists() {
 				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 			}
 		}

@@ -133,11 +133,11 @@ spec:
                     description: Labels are added to the VMs, to match a chassis vm_selector.
                     type: object
                   resetProtection:
-                    default: Warn
                     description: |-
-                      ResetProtection applies when a Redfish client powers off, restarts or pauses a ready member while another is
-                      down. Off allows it, Warn also logs a warning, and Refuse responds 409. If the reset is allowed, its response
-                      has a warning for the client.
+                      ResetProtection applies when a Redfish client powers off, restarts or pauses a member. If it is not set, the reset
+                      of a healthy member gets 409 if that leaves no quorum while another voter is evicted, restarting or has failed.
+                      Refuse responds 409 for a ready member whenever another voter is down, Warn only logs that, and Off does neither.
+                      A request that accepts the risk QuorumLoss always passes.
                     enum:
                     - "Off"
                     - Warn
@@ -559,8 +559,9 @@ spec:
                 - Delete
                 type: string
               deletionProtection:
-                description: DeletionProtection refuses the deletion of this object.
-                  If it is deleted anyway, its members keep running.
+                description: |-
+                  DeletionProtection refuses the deletion of this object and of its namespace, also while the controller is down. If
+                  this object is deleted anyway, its members keep running.
                 type: boolean
               firmware:
                 default: UEFI

@@ -45,8 +45,8 @@ spec:
           annotations:
             summary: Evictions bypass the eviction guard.
             description: >-
-              The API server does not reach the webhook, so a drain can evict a member before the previous one has rejoined
-              etcd.
+              The API server does not reach the webhook, so only PodDisruptionBudgets protect quorum, and the drain of an
+              unhealthy member's node waits.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishguardunreachable
         # A planned restart of a single-member control plane loses quorum too, but has no failed member.
         - alert: KubeVirtRedfishQuorumLost
@@ -120,7 +120,7 @@ spec:
             summary: A control plane's etcd is not verified.
             description: >-
               The controller would not notice a failed etcd in control plane
-              {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}, so a drain could end its quorum.
+              {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}, so drains either wait or could end its quorum.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishetcdnotverified
         # A restart or an installation ends by itself, so it counts only while a drain is waiting for it.
         - alert: KubeVirtRedfishDrainBlocked
