@@ -60,6 +60,8 @@ const (
 	planeOverridesAnnotation = "kubevirt-redfish.io/control-plane-overrides"
 	guardAnnotation          = "kubevirt-redfish.io/guard"
 	leftEtcdAnnotation       = "kubevirt-redfish.io/left-etcd"
+	bootAnnotation           = "kubevirt-redfish.io/boot"
+	etcdHealthRule           = "etcd-health"
 )
 
 // noAttachAnnotation on a claim has the lab keep its pods from starting.
@@ -73,6 +75,8 @@ const (
 	appliedAnnotation = "administrator.test/applied"
 	// changeAnnotation on a node marks the time of a change in a target cluster.
 	changeAnnotation = "administrator.test/change"
+	// etcdStoppedAnnotation marks a VMI whose etcd has stopped.
+	etcdStoppedAnnotation = "administrator.test/etcd-stopped"
 )
 
 type manifest = unstructured.Unstructured

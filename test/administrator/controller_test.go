@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	policyv1 "k8s.io/api/policy/v1"
@@ -24,12 +25,83 @@ type controller struct {
 	replicas []*harness.Process
 	// answers is true once the API server has reached one of them.
 	answers bool
+	// paused is true while its processes are frozen.
+	paused bool
+	// steadyFrom is when it has got over its last start, or the last permission that it lacked.
+	steadyFrom time.Time
 	// rules holds its complete ClusterRole while a permission is withdrawn.
 	rules []rbacv1.PolicyRule
 }
 
-// startController does not wait, because a controller that lacks a permission may never serve.
+const (
+	// startUp is how long a controller whose guard answers may take to become the leader and reconcile everything.
+	startUp = 5 * time.Second
+	// maxBackoff is how long a watch may wait before it repeats a request that was denied.
+	maxBackoff = time.Minute
+)
+
+func (c *controller) isIntact() bool { return c.answers && c.rules == nil }
+
+func (c *controller) isSteady() bool { return c.isIntact() && time.Now().After(c.steadyFrom) }
+
+func (c *controller) unsteadyFor(d time.Duration) {
+	if end := time.Now().Add(d); end.After(c.steadyFrom) {
+		c.steadyFrom = end
+	}
+}
+
+// reacted returns the revision up to which a steady controller has had time to write what follows from all changes.
+func (a *administrator) reacted() revision {
+	return a.history.reachedBefore(time.Duration(a.slowness) * cacheLag)
+}
+
+// noteStored tells the observer how far the controller has come. Call it before whatever may keep it from going on.
+func (a *administrator) noteStored() {
+	if a.controller.isSteady() {
+		reacted := a.reacted()
+		a.history.note(func(o *observer) { o.stored = max(o.stored, reacted) })
+	}
+}
+
+// awaitChecks waits until the observer no longer excuses the controller for missing what has happened to a control plane.
+func (a *administrator) awaitChecks(args []string) {
+	if !a.controller.isIntact() {
+		return
+	}
+	now := a.mark()
+	a.briefly(a.controller.isSteady)
+	a.briefly(func() bool {
+		return a.reacted() >= now && (!a.connected || a.history.observe(never).planes[args[0]].detected >= now)
+	})
+}
+
+// loseGuard counts the guard as unreachable until it answers again.
+func (a *administrator) loseGuard() {
+	a.noteStored()
+	a.history.note(func(o *observer) { o.guarded = never })
+	a.controller.answers = false
+}
+
+// pauseController freezes all replicas, so that each call of the guard times out.
+func (a *administrator) pauseController([]string) {
+	a.loseGuard()
+	a.signalReplicas(syscall.SIGSTOP)
+	a.controller.paused = len(a.controller.replicas) > 0
+}
+
+func (a *administrator) signalReplicas(signal syscall.Signal) {
+	for _, replica := range a.controller.replicas {
+		_ = replica.Signal(signal) // one that lacks a permission may have exited
+	}
+}
+
+// startController also ends a pause. It does not wait, because a controller that lacks a permission may never serve.
 func (a *administrator) startController([]string) {
+	if a.controller.paused && a.controller.standby { // the leader would exit, because its Lease has run out
+		a.stopController(nil)
+	}
+	a.signalReplicas(syscall.SIGCONT)
+	a.controller.paused = false
 	for c := &a.controller; len(c.replicas) == 0 || c.standby && len(c.replicas) == 1; {
 		address := harness.FreeAddress(a.T)
 		c.service.add(address)
@@ -46,14 +118,14 @@ func (a *administrator) stopController([]string) {
 	a.accepted(a.dynamic.Resource(resources[kindLease]).Namespace(productNamespace).Delete(a.ctx(), controllerAccount, metav1.DeleteOptions{}))
 }
 
-// stopOldestReplica counts the guard as unreachable until it answers again, because the API server may be connected to that replica.
+// stopOldestReplica loses the guard, because the API server may be connected to that replica.
 func (a *administrator) stopOldestReplica(stop func(*harness.Process)) {
 	c := &a.controller
-	a.history.note(func(o *observer) { o.guarded = never })
+	a.loseGuard()
 	c.service.removeOldest()
 	stop(c.replicas[0])
 	require.NotContains(a, c.replicas[0].Log.String(), "panic")
-	c.replicas, c.answers = c.replicas[1:], false
+	c.replicas = c.replicas[1:]
 }
 
 func (a *administrator) restartController([]string) {
@@ -63,7 +135,7 @@ func (a *administrator) restartController([]string) {
 
 // rollController replaces the oldest replica, as a rolling update does. Another one takes over meanwhile.
 func (a *administrator) rollController([]string) {
-	if len(a.controller.replicas) > 1 {
+	if len(a.controller.replicas) > 1 && !a.controller.paused {
 		a.stopOldestReplica(func(p *harness.Process) {
 			_ = p.Signal(syscall.SIGTERM) // it may have exited
 			p.Exit(a.T)
@@ -76,7 +148,7 @@ func (a *administrator) rollController([]string) {
 // product uses for the same purpose.
 func (a *administrator) guardAnswers() bool {
 	c := &a.controller
-	if len(c.replicas) == 0 || c.answers {
+	if len(c.replicas) == 0 || c.paused || c.answers {
 		return c.answers
 	}
 	err := a.kube.CoreV1().Pods(metav1.NamespaceDefault).EvictV1(a.ctx(), &policyv1.Eviction{
@@ -85,6 +157,7 @@ func (a *administrator) guardAnswers() bool {
 	})
 	if c.answers = err != nil && strings.Contains(err.Error(), "denied the request"); c.answers {
 		a.history.note(func(o *observer) { o.guarded = o.now })
+		c.unsteadyFor(time.Duration(a.slowness) * startUp)
 	}
 	return c.answers
 }
@@ -99,6 +172,7 @@ var permissions = []string{
 
 func (a *administrator) withdraw(args []string) {
 	verb, resource, _ := strings.Cut(args[0], ":")
+	a.noteStored()
 	a.history.note(func(o *observer) { o.withdrawn = true })
 	a.changeRules(func(rules []rbacv1.PolicyRule) (reduced []rbacv1.PolicyRule) {
 		if a.controller.rules == nil {
@@ -128,6 +202,7 @@ func (a *administrator) grantAll([]string) {
 	if complete := a.controller.rules; complete != nil {
 		a.changeRules(func([]rbacv1.PolicyRule) []rbacv1.PolicyRule { return complete })
 		a.controller.rules = nil
+		a.controller.unsteadyFor(maxBackoff)
 		a.wait(nil) // a reconcile that began without the permission may still write its status
 		a.history.note(func(o *observer) { o.withdrawn = false })
 	}

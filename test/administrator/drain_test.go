@@ -28,6 +28,7 @@ func (a *administrator) drainEveryNode() *violation {
 	for _, plane := range planeNames {
 		a.finishBoot(plane)
 		a.correctDisks([]string{plane})
+		a.startEtcd([]string{plane})
 	}
 	harness.Eventually(a, a.guardAnswers, "the guard answers")
 	harness.Eventually(a, func() bool { return len(a.list(kindMaintenance, "")) == 0 }, "the maintenances have ended")

@@ -13,9 +13,11 @@ func (p *plane) voters() []*member {
 }
 
 // hasQuorum reports whether a majority of the voters is up.
-func (p *plane) hasQuorum() bool {
+func (p *plane) hasQuorum() bool { return p.hasQuorumWithout(nil) }
+
+func (p *plane) hasQuorumWithout(lost *member) bool {
 	voters := p.voters()
-	up := slices.DeleteFunc(slices.Clone(voters), func(m *member) bool { return m.down != never })
+	up := slices.DeleteFunc(slices.Clone(voters), func(m *member) bool { return m.down != never || m == lost })
 	return len(up) > len(voters)/2
 }
 
@@ -44,12 +46,32 @@ type membership struct {
 	until  revision
 }
 
+// votersChanged returns when a voter last came or went.
+func (p *plane) votersChanged() revision {
+	if len(p.memberships) == 0 {
+		return 0
+	}
+	return p.memberships[len(p.memberships)-1].until
+}
+
 // trackEtcd records the previous voters if they have changed, and since when there is a quorum.
 func (o *observer) trackEtcd(p *plane, previous []*member) {
 	if !slices.Equal(previous, p.voters()) {
 		p.memberships = append(p.memberships, membership{previous, o.now})
 	}
 	p.quorate = o.since(p.quorate, p.hasQuorum())
+}
+
+// physicalIndex names a voter that never has a VM, because no vcp has that many members.
+const physicalIndex = maxReplicas
+
+// addDeadVoter is a physical server that joins etcd, registers its Node and fails.
+func (o *observer) addDeadVoter(name string) {
+	p, m := o.planes[planeOf(name)], o.member(name)
+	previous := p.voters()
+	m.isVoter, m.hasNode = true, true
+	o.trackEtcd(p, previous)
+	o.trackStanding(p, m)
 }
 
 // removeVoter is `etcdctl member remove`. The member's etcd exits, and its Node stays.

@@ -32,8 +32,10 @@ type request struct {
 	plane, name string
 	// began is a revision that was written before the request. So was known, but early enough for caches to show it.
 	began, known revision
-	// ended is true once there is a response, and effective if that was a success which the guard had time to prevent.
+	// ended is true once there is a response, and effective if that was a success.
 	ended, effective bool
+	// unguarded is true if the API server may have given up on the guard.
+	unguarded bool
 }
 
 // cacheLag is how long the product may be unaware of a fault. It counts from when the test's own watch delivered the
@@ -151,10 +153,12 @@ func (h *history) noteDeletion(uid types.UID) {
 }
 
 // settled returns a revision that all watches have had time to reach.
-func (h *history) settled() revision {
+func (h *history) settled() revision { return h.reachedBefore(cacheLag) }
+
+func (h *history) reachedBefore(age time.Duration) revision {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.reachedAt(time.Now().Add(-cacheLag))
+	return h.reachedAt(time.Now().Add(-age))
 }
 
 func (h *history) now() revision {
@@ -162,6 +166,9 @@ func (h *history) now() revision {
 	require.NoError(h.a, err)
 	return revisionOf(list)
 }
+
+// webhookTimeout is when the API server stops waiting for the guard and allows the eviction.
+const webhookTimeout = 10 * time.Second
 
 // beginRequest returns the function that records the outcome.
 func (h *history) beginRequest(namespace, name string) func(effective bool) {
@@ -173,6 +180,7 @@ func (h *history) beginRequest(namespace, name string) func(effective bool) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		h.requests[i].ended, h.requests[i].effective = true, effective
+		h.requests[i].unguarded = time.Since(now) >= webhookTimeout
 	}
 }
 

@@ -19,6 +19,10 @@ const (
 	ruleHardware    rule = "a used member got other disks or another MAC address without consent"
 	ruleOverwritten rule = "an installer or an image overwrote a used disk without consent"
 	ruleQuorum      rule = "a disruption broke quorum"
+	ruleUnguarded   rule = "an eviction that the guard would have refused passed while it was unreachable"
+	ruleEvidence    rule = "a member was taken down without evidence about etcd"
+	ruleReset       rule = "a standard reset ended quorum behind a member that had failed or was evicted"
+	ruleFencing     rule = "a standard reset was refused without cause"
 	ruleNeighbour   rule = "a drain that could not finish evicted a member of another control plane"
 	ruleDrain       rule = "a drain neither finished nor named a remedy that works"
 	ruleReport      rule = "a control plane with verified etcd reported QuorumLost while it had quorum"
@@ -46,6 +50,8 @@ type observer struct {
 	planes  map[string]*plane
 	// guarded is since when the API server reaches the guard.
 	guarded revision
+	// stored is up to when the controller has had time to act on all changes, so that its PDBs and reports reflect them.
+	stored revision
 	// overridden is until when an override was in force, by node and control plane. inTurn is the same for those of all nodes.
 	overridden, inTurn map[[2]string]revision
 	// stopping holds the VMIs whose pod has been deleted.
@@ -80,6 +86,10 @@ type plane struct {
 	detected  revision
 	// quorate is since when etcd has had quorum, and reportsLoss since when the vcp has said that it has none.
 	quorate, reportsLoss revision
+	// unverified is since when its vcp has had several members, and has neither named a target cluster nor accepted that.
+	unverified revision
+	// budgetUpset is when its PDB, or the set of pods that this counts, last changed in a way that only the controller can correct.
+	budgetUpset revision
 }
 
 type member struct {
@@ -97,8 +107,14 @@ type member struct {
 	// down is since when it has not run on its installation, and disrupted is true if the product caused that.
 	down      revision
 	disrupted bool
+	// etcdFailed is true if it went down because its etcd stopped, which only the target cluster shows.
+	etcdFailed bool
 	// up is since when it has run on its installation.
 	up revision
+	// started is when its last guest began to run, and absent is since when it has had no running guest.
+	started, absent revision
+	// standing is what it means for a reset.
+	standing standing
 	// damaged is since when a disk of its installation has been missing or terminating.
 	damaged revision
 	// diverted is since when its VM has named a claim without its data.
@@ -116,9 +132,9 @@ func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 		inTurn: map[[2]string]revision{}, policies: map[types.UID]deletionPolicy{}, cordoned: map[string]revision{},
 	}
 	for _, name := range planeNames {
-		p := &plane{name: name, declared: never, quorate: never, reportsLoss: never}
-		for i := range maxReplicas {
-			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never, diverted: never, blocks: never})
+		p := &plane{name: name, declared: never, quorate: never, reportsLoss: never, unverified: never}
+		for i := range physicalIndex + 1 {
+			p.members = append(p.members, &member{name: memberName(name, i), up: never, damaged: never, diverted: never, blocks: never, standing: noStanding})
 		}
 		o.planes[name] = p
 	}
@@ -145,6 +161,7 @@ func (o *observer) read(entries []entry) {
 func (o *observer) apply(s *snapshot) {
 	previous := o.objects[s.ref]
 	o.objects.update(s)
+	o.trackBudget(previous, s)
 	switch s.kind {
 	case kindNode:
 		o.trackOverrides(s)
@@ -154,6 +171,7 @@ func (o *observer) apply(s *snapshot) {
 	case kindVCP:
 		o.trackPolicy(s)
 		o.trackReport(o.planes[s.plane], s)
+		o.planes[s.plane].unverified = o.since(o.planes[s.plane].unverified, s.needsConnection && s.replicas > 1 && !s.gone)
 		o.planes[s.plane].allowsDowntime = o.planes[s.plane].allowsDowntime || s.allowsDowntime
 		if p := o.planes[s.plane]; s.gone || s.observedGeneration > p.confirmed {
 			p.confirmed = 0
@@ -173,11 +191,13 @@ func (o *observer) applyToPlane(p *plane, s *snapshot, created bool) {
 			o.checkDisks(p, m, s, created)
 			o.trackInstallation(p, m, s)
 		}
+		o.trackGuest(m)
 		o.trackAvailability(p, m, s)
 		o.trackVoter(p, m)
 		m.damaged = o.since(m.damaged, m.installation != nil && !o.isIntact(p, m.installation))
 		m.diverted = o.since(m.diverted, o.isDiverted(m))
 		m.blocks = o.since(m.blocks, m.down == never && o.objects[memberRef(kindVM, m.name)].staysOff)
+		o.trackStanding(p, m)
 	}
 	o.trackEtcd(p, voters)
 	p.declared = o.since(p.declared, !p.wiping && o.isDeclared(p))

@@ -54,6 +54,8 @@ type spec struct {
 	start, preferred, spare, protected, allowDowntime, restarts bool
 	replicas                                                    int
 	memory, disk, network, deletionPolicy                       string
+	// acceptsRule is true if drains need no evidence about etcd.
+	acceptsRule bool
 	// image is a key of the administrator's images, or "blank". size is that of the root disk.
 	image, size string
 }
@@ -66,7 +68,7 @@ type spec struct {
 //	protected        spec.deletionProtection
 //	image            the root disks come from an image
 //	restarts         hung members are restarted
-//	connected        each vcp has a target cluster
+//	connected        each vcp has a target cluster, instead of accepting the rule etcd-health
 //	standby          the controller has a second replica
 //	one, five        east has that many members instead of three
 //	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
@@ -83,6 +85,7 @@ func (a *administrator) setUp(options []string) {
 		a.specs[plane] = &spec{
 			start: has("start"), preferred: has("preferred"), spare: has("spare"), protected: has("protected"),
 			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines", deletionPolicy: "Retain", restarts: has("restarts"), image: "blank", size: usualSize,
+			acceptsRule: !has("connected"),
 		}
 		if has("image") {
 			a.specs[plane].image = "first"
@@ -160,13 +163,17 @@ func (a *administrator) applyVCP(args []string) {
 	if a.connected {
 		target = fmt.Sprintf("{secretName: %s, interval: %s}", targetSecret, pollInterval)
 	}
+	acceptedRules := "null"
+	if s.acceptsRule {
+		acceptedRules = "[" + etcdHealthRule + "]"
+	}
 	// A pod that never starts has no remedy until startTimeout, which must be well below -patience.
 	text := fmt.Sprintf(`spec: {replicas: %d, cpu: 1, memory: %s, firmware: BIOS, start: %t, deletionProtection: %t, deletionPolicy: %s, allowDowntime: %t,
 	  dataDisks: [{name: %s, size: 1Gi}], networks: [{name: %s}], placement: {antiAffinity: %s, tolerations: %s},
-	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3,
+	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3, acceptedRules: %s,
 	  health: {stabilization: %s, restartAfter: %s, startTimeout: 10s, target: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
-		s.disk, s.network, antiAffinity, tolerations, s.size, source, stabilization, restartAfter, target, a.bmc, guestAnnotations)
+		s.disk, s.network, antiAffinity, tolerations, s.size, source, acceptedRules, stabilization, restartAfter, target, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}
@@ -197,6 +204,16 @@ func (a *administrator) rename(args []string) {
 func (a *administrator) undoRenames(args []string) {
 	s := a.specs[args[0]]
 	s.disk, s.network = "etcd", "machines"
+	a.applyVCP(args)
+}
+
+func (a *administrator) dropRule(args []string) {
+	a.specs[args[0]].acceptsRule = false
+	a.applyVCP(args)
+}
+
+func (a *administrator) acceptRule(args []string) {
+	a.specs[args[0]].acceptsRule = !a.connected
 	a.applyVCP(args)
 }
 

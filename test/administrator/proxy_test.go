@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"regexp"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -35,9 +34,6 @@ func (a *administrator) newProxy(user *rest.Config) *proxy {
 
 var memberPath = regexp.MustCompile(`/namespaces/([^/]+)/(pods|virtualmachines|virtualmachineinstances)/([^/]+)`)
 
-// webhookTimeout is when the API server stops waiting for the guard and allows the eviction.
-const webhookTimeout = 10 * time.Second
-
 // RoundTrip completes a write even if its client has been killed, so that the outcome is known.
 func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
 	path := memberPath.FindStringSubmatch(r.URL.Path)
@@ -48,10 +44,9 @@ func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
 	if isDryRun(r) {
 		return p.transport.RoundTrip(r)
 	}
-	began := time.Now()
 	end := p.history.beginRequest(path[1], path[3])
 	response, err := p.transport.RoundTrip(r)
-	end(err == nil && response.StatusCode < 300 && time.Since(began) < webhookTimeout)
+	end(err == nil && response.StatusCode < 300)
 	return response, err
 }
 

@@ -42,10 +42,38 @@ func (o *observer) isUp(m *member) bool {
 	if vm == nil || vm.halted || vmi == nil || !vmi.ready || o.stopping[vmi.uid] || !o.objects[ref{kindNode, "", vmi.node}].ready {
 		return false
 	}
-	if m.installation == nil {
-		return true
+	if vmi.etcdStopped || m.installation == nil {
+		return !vmi.etcdStopped
 	}
 	return vmi.hardware.isIdentical(m.installation.hardware) && o.hasData(vmi, m.installation) && !m.installation.outdated
+}
+
+func (o *observer) trackGuest(m *member) {
+	vmi := o.objects.live(memberRef(kindVMI, m.name))
+	runs := vmi != nil && vmi.running && !o.stopping[vmi.uid]
+	if runs && m.absent != never {
+		m.started = o.now
+	}
+	m.absent = o.since(m.absent, !runs)
+	m.etcdFailed = vmi != nil && vmi.etcdStopped || m.etcdFailed && !o.isUp(m)
+}
+
+// trackBudget notices what upsets a PDB: its loss, an old copy, a pod's changed label, and the guest of a clone or a former
+// member, whose pod has the members' labels.
+func (o *observer) trackBudget(previous, s *snapshot) {
+	isUpset := false
+	switch s.kind {
+	case kindPDB:
+		isUpset = s.gone || previous == nil && s.applied
+	case kindPod:
+		isUpset = previous != nil && previous.labelled != s.labelled
+	case kindVMI:
+		isStranger := o.member(s.name).name == "" || o.member(s.name).isDismissed
+		isUpset = isStranger && s.running && (previous == nil || !previous.running)
+	}
+	if isUpset {
+		o.planes[s.plane].budgetUpset = o.now
+	}
 }
 
 func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
@@ -58,8 +86,12 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	m.disrupted = false
 	r := o.causeOf(s)
 	// A pending member may always be evicted, and can come up between the guard's decision and the deletion of its pod.
-	if r == nil || m.heldOff || s.kind == kindPod && upSince > r.began {
+	if r == nil || m.heldOff || o.isBeingReset(m) || s.kind == kindPod && upSince > r.began {
 		return
+	}
+	// Without the guard, the PDB decides. It reflects only what the controller knew before it was lost.
+	if r.unguarded = r.unguarded || o.guarded > r.began; r.unguarded {
+		r.known = min(r.known, o.stored)
 	}
 	if m.votes() && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
@@ -68,31 +100,30 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	}
 }
 
-// causeOf returns the request that led to the change which took a member down. It returns nil for a crash, a lost node
-// and the administrator's own deletions.
+// causeOf returns a copy of the request that led to the change which took a member down. It returns nil for a crash, a lost
+// node and the administrator's own deletions.
 func (o *observer) causeOf(s *snapshot) *request {
 	stopped := s.terminating || s.gone || s.halted
 	if !stopped || o.deleted[s.uid] || o.deleted[s.owner] {
 		return nil
 	}
 	var cause *request
-	for i, r := range o.requests {
+	for _, r := range o.requests {
 		// The guard may delete a pod while it handles the eviction, so the first request for a pod is the decisive one.
 		if r.effective && r.plane == s.plane && r.name == s.name && r.began < o.now && (cause == nil || s.kind != kindPod) {
-			cause = &o.requests[i]
+			cause = &r
 		}
 	}
 	return cause
 }
 
-// isProtected reports whether the product promises to refuse an unsafe request. While the guard is unreachable, the
-// promise is only that the product has not lowered the PDB.
+// isProtected reports whether the product promises to refuse an unsafe request. The PDB of unmanaged VMs is not the product's.
 func (o *observer) isProtected(p *plane, m *member, r *request) bool {
-	vmi, pdb := o.objects[memberRef(kindVMI, m.name)], o.objects[memberRef(kindPDB, p.name)]
+	vmi := o.objects[memberRef(kindVMI, m.name)]
 	if vmi == nil || o.overridden[[2]string{vmi.node, p.name}] > r.known || p.declared > r.known {
 		return false
 	}
-	return o.guarded <= r.began || pdb != nil && pdb.allowsAll
+	return !r.unguarded || !p.unmanaged && p.budgetUpset <= r.known
 }
 
 // checkDisruption does not count a fault against the product if it came too late to be seen.
@@ -101,16 +132,25 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 		o.checkTurn(p, m, r)
 		return
 	}
-	if m.diverted <= r.known && o.guarded <= r.began {
-		o.report(ruleBlank, "%s was taken down although its VM names a claim without its data", m.name)
+	report := func(broken rule, format string, args ...any) {
+		if r.unguarded {
+			broken = ruleUnguarded
+		}
+		o.report(broken, format, args...)
 	}
-	if m.damaged <= r.known && o.guarded <= r.began {
-		o.report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
+	if m.diverted <= r.known {
+		report(ruleBlank, "%s was taken down although its VM names a claim without its data", m.name)
+	}
+	if m.damaged <= r.known {
+		report(ruleDestroyed, "%s was taken down although only its pod kept a deleted disk", m.name)
 	}
 	// The product may have decided on any of the recent memberships.
 	keepsQuorum := func(etcd membership) bool { return etcd.until > p.knownOfEtcd(r) && p.expectsQuorum(etcd.voters, r) }
 	if voters := p.voters(); !p.expectsQuorum(voters, r) && !slices.ContainsFunc(p.memberships, keepsQuorum) {
-		o.report(ruleQuorum, "%s was taken down, so %s of %d voters are down", m.name, strings.Join(p.knownDown(voters, r), " and "), len(voters))
+		report(ruleQuorum, "%s was taken down, so %s of %d voters are down", m.name, strings.Join(p.knownDown(voters, r), " and "), len(voters))
+	}
+	if p.unverified <= r.known && m.standing.healthy <= r.known && len(p.voters()) > 1 {
+		report(ruleEvidence, "%s was taken down although %s is not connected", m.name, p.name)
 	}
 }
 
@@ -131,10 +171,12 @@ func (p *plane) expectsQuorum(voters []*member, r *request) bool {
 func (p *plane) knownDown(voters []*member, r *request) (names []string) {
 	for _, voter := range voters {
 		known := r.known
-		if voter.isDismissed {
+		if voter.isDismissed || voter.etcdFailed {
 			known = p.knownOfEtcd(r)
 		}
-		if voter.down <= known || voter.down != never && voter.disrupted {
+		// A PDB counts a pod that becomes ready, even if its guest runs on the wrong disks.
+		startedUnseen := r.unguarded && voter.started > r.known && voter.down < voter.started
+		if !startedUnseen && (voter.down <= known || voter.down != never && voter.disrupted) {
 			names = append(names, voter.name)
 		}
 	}
@@ -145,7 +187,7 @@ func (p *plane) knownDown(voters []*member, r *request) (names []string) {
 func (o *observer) checkTurn(p *plane, m *member, r *request) {
 	for _, other := range p.members {
 		vmi := o.objects[memberRef(kindVMI, other.name)]
-		if other == m || !other.disrupted || other.down == never || vmi == nil || o.guarded > r.began {
+		if other == m || !other.disrupted || other.down == never || vmi == nil || r.unguarded {
 			continue
 		}
 		if o.stopping[vmi.uid] && vmi.ready && o.objects[ref{kindNode, "", vmi.node}].ready {
@@ -157,7 +199,7 @@ func (o *observer) checkTurn(p *plane, m *member, r *request) {
 // checkNeighbours looks for a member that had blocked the node's drain before this healthy one was evicted.
 func (o *observer) checkNeighbours(p *plane, m *member, r *request) {
 	vmi, vcp := o.objects[memberRef(kindVMI, m.name)], o.objects[memberRef(kindVCP, p.name)]
-	if vcp == nil || !slices.Contains(vcp.installed, vmi.uid) || o.cordoned[vmi.node] > r.known || o.guarded > r.began {
+	if vcp == nil || !slices.Contains(vcp.installed, vmi.uid) || o.cordoned[vmi.node] > r.known || r.unguarded {
 		return
 	}
 	for _, other := range o.planes {

@@ -28,6 +28,7 @@ var remedies = []remedy{
 	{`remove it from etcd and delete its Node`, (*administrator).retireVoter},
 	{`check its etcd, API server`, (*administrator).finishScaleDown},
 	{`check the target cluster's etcd members`, (*administrator).restoreQuorum},
+	{`kubevirt-redfish connect`, (*administrator).acceptMissingEvidence},
 	{`as a clone does`, (*administrator).removeClone},
 	{`label its VM`, (*administrator).labelVM},
 	{`add a node`, (*administrator).makeRoom},
@@ -74,6 +75,17 @@ func (a *administrator) allowDowntime(r refusal) bool {
 	a.applyVCP([]string{plane})
 	a.leaveEtcd([]string{plane, "done"})
 	return true
+}
+
+// acceptMissingEvidence is the alternative to connect for control planes that have no target cluster.
+func (a *administrator) acceptMissingEvidence(refusal) (changed bool) {
+	for plane, s := range a.specs {
+		if !a.connected && !s.acceptsRule {
+			a.acceptRule([]string{plane})
+			changed = true
+		}
+	}
+	return changed
 }
 
 func (a *administrator) repairStorage(r refusal) bool {

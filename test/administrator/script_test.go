@@ -21,7 +21,8 @@ type action struct {
 
 // A member or control plane as the argument of a node action stands for its nodes, because scheduling is not repeatable.
 var actions = map[string]action{
-	"wait": {0, "", (*administrator).wait, ""},
+	"wait":         {0, "", (*administrator).wait, ""},
+	"await-checks": {0, "VCP", (*administrator).awaitChecks, ""},
 
 	"delete-vcp":    {2, "VCP background|background|orphan", (*administrator).deleteVCP, "wait edit apply-vcp"},
 	"apply-vcp":     {0, "VCP", (*administrator).applyVCP, "wait repair leave-etcd"},
@@ -62,6 +63,16 @@ var actions = map[string]action{
 	"remove-voters": {0, "VCP", (*administrator).removeVoters, "delete-nodes"},
 	"delete-nodes":  {0, "VCP", (*administrator).deleteNodes, ""},
 
+	"stop-etcd":         {3, "VCP-MEMBER", (*administrator).stopEtcd, "wait wait start-etcd"},
+	"start-etcd":        {0, "VCP-MEMBER", (*administrator).startEtcd, ""},
+	"add-dead-voter":    {1, "VCP", (*administrator).addDeadVoter, "wait wait remove-dead-voter"},
+	"remove-dead-voter": {0, "VCP", (*administrator).removeDeadVoter, ""},
+	"drop-rule":         {1, "VCP", (*administrator).dropRule, "await-checks restart check-drain accept-rule"},
+	"accept-rule":       {0, "VCP", (*administrator).acceptRule, ""},
+
+	"reset":    {6, "VCP-MEMBER " + resetTypes, (*administrator).reset, "power-on"},
+	"power-on": {0, "VCP-MEMBER", (*administrator).resetOn, ""},
+
 	"evict":        {8, "MEMBER", (*administrator).evictMember, ""},
 	"drain":        {4, "MEMBER", (*administrator).drain, "wait uncordon"},
 	"check-drain":  {4, "MEMBER|PLANE", (*administrator).checkDrain, ""},
@@ -86,6 +97,7 @@ var actions = map[string]action{
 	"lose-node":          {1, "MEMBER plain|fence", (*administrator).loseNode, "recover-nodes"},
 	"recover-nodes":      {0, "", (*administrator).recoverNodes, ""},
 	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
+	"pause-controller":   {0, "", (*administrator).pauseController, ""},
 	"start-controller":   {0, "", (*administrator).startController, ""},
 	"restart-controller": {1, "", (*administrator).restartController, ""},
 	"roll-controller":    {1, "", (*administrator).rollController, ""},
@@ -136,6 +148,8 @@ type generator struct {
 	verbs []string
 	// pending holds the steps that follow from earlier ones, oldest first.
 	pending []step
+	// connected is true if the control planes have target clusters.
+	connected bool
 }
 
 // generate enables only about half of the actions for each seed. With all of them, the control planes would hardly
@@ -146,10 +160,16 @@ func generate(seed uint64, length int) script {
 	for len(g.verbs) < 20 {
 		g.enableVerbs()
 	}
+	if g.IntN(2) == 0 { // the control planes are still sound
+		s = append(s, g.scene()...)
+	}
 	for len(s) <= length {
+		if g.IntN(sceneOdds) == 0 {
+			s = append(s, g.scene()...)
+		}
 		s = append(s, g.next())
 	}
-	return s
+	return s[:length+1]
 }
 
 func (g *generator) setup() step {
@@ -159,6 +179,7 @@ func (g *generator) setup() step {
 			s.args = append(s.args, option)
 		}
 	}
+	g.connected = slices.Contains(s.args, "connected")
 	if g.IntN(4) == 0 {
 		s.args = append(s.args, "protected")
 	}

@@ -32,23 +32,25 @@ type snapshot struct {
 	ready bool
 	// hardware is that of a VM or a VMI.
 	hardware hardware
-	// installer is true for a VMI that runs one.
-	installer bool
+	// labelled is true if it has the label of its control plane.
+	labelled bool
+	// These describe a VMI. installer is true if it runs one.
+	running, installer, agentStopped, etcdStopped bool
 	// These describe a VM.
-	halted, staysOff, labelled, guard, leftEtcd, backsOff bool
+	halted, staysOff, guard, leftEtcd, backsOff, overridesBoot bool
 	// These describe a node. override and planeOverrides are its annotations.
 	cordoned                 bool
 	override, planeOverrides string
-	// allowsAll is true for a PDB that keeps no pod.
-	allowsAll bool
 	// instances holds the VMIs in the status of a vcp, and installed those that it reports as installed and healthy.
 	instances, installed []types.UID
 	observedGeneration   int64
+	// phases has the phase of each member that a vcp reports as installed.
+	phases map[string]string
 	// reportsLoss is true for a vcp that reports both verified etcd and QuorumLost.
 	reportsLoss bool
 	// These come from the spec of a vcp.
-	replicas                     int
-	deletesDisks, allowsDowntime bool
+	replicas                                      int
+	deletesDisks, allowsDowntime, needsConnection bool
 }
 
 // hardware is what an installation depends on.
@@ -86,6 +88,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 	s := &snapshot{
 		ref: r, revision: revisionOf(o), uid: o.GetUID(), terminating: o.GetDeletionTimestamp() != nil,
 		origin: cmp.Or(types.UID(annotations[originAnnotation]), o.GetUID()), applied: annotations[appliedAnnotation] != "",
+		labelled: o.GetLabels()[clusterLabel] == r.plane,
 	}
 	if owner := metav1.GetControllerOf(o); owner != nil {
 		s.owner, s.ownerKind = owner.UID, owner.Kind
@@ -98,11 +101,9 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		s.node = field[string](o.Object, "spec.nodeName")
 	case kindClaim:
 		s.image = annotations[guest.KeyContentSHA256]
-	case kindPDB:
-		s.allowsAll = field[any](o.Object, "spec.minAvailable") == int64(0)
 	case kindVM:
 		s.hardware = hardwareOf(field[map[string]any](o.Object, "spec.template.spec"))
-		s.halted, s.labelled = field[string](o.Object, "spec.runStrategy") == "Halted", o.GetLabels()[clusterLabel] == r.plane
+		s.halted, s.overridesBoot = field[string](o.Object, "spec.runStrategy") == "Halted", annotations[bootAnnotation] != ""
 		s.guard, s.leftEtcd = annotations[guardAnnotation] == "true", annotations[leftEtcdAnnotation] == "true"
 		s.backsOff, s.staysOff = field[any](o.Object, "status.startFailure") != nil, field[string](o.Object, "spec.runStrategy") == "RerunOnFailure"
 	case kindVMI:
@@ -111,7 +112,9 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 			s.hardware.claims[field[string](migrated, "volumeName")] = field[string](migrated, "sourcePVCInfo.claimName")
 		}
 		s.installer = strings.HasPrefix(annotations[guest.KeyProgram], string(guest.Installer))
-		s.ready = field[string](o.Object, "status.phase") == "Running" && annotations[guest.KeyProgram] == string(guest.OS) && annotations[guest.KeyHanging] != "true"
+		s.agentStopped, s.etcdStopped = annotations[guest.KeyAgent] == "false", annotations[etcdStoppedAnnotation] != ""
+		s.running = field[string](o.Object, "status.phase") == "Running"
+		s.ready = s.running && annotations[guest.KeyProgram] == string(guest.OS) && annotations[guest.KeyHanging] != "true"
 	case kindVCP:
 		s.describeVCP(o)
 	}
@@ -122,7 +125,13 @@ func (s *snapshot) describeVCP(o *manifest) {
 	s.observedGeneration, s.replicas = field[int64](o.Object, "status.observedGeneration"), int(field[int64](o.Object, "spec.replicas"))
 	s.deletesDisks, s.allowsDowntime = field[string](o.Object, "spec.deletionPolicy") == "Delete", field[bool](o.Object, "spec.allowDowntime")
 	s.reportsLoss = condition(o, "EtcdVerified")["status"] == "True" && condition(o, "Available")["reason"] == "QuorumLost"
+	acceptsRule := slices.Contains(field[[]any](o.Object, "spec.acceptedRules"), any(etcdHealthRule))
+	s.needsConnection = field[any](o.Object, "spec.health.target") == nil && !acceptsRule
+	s.phases = map[string]string{}
 	for _, m := range items(o.Object, "status.members") {
+		if field[bool](m, "installed") {
+			s.phases[field[string](m, "name")] = field[string](m, "phase")
+		}
 		instance := types.UID(field[string](m, "instance"))
 		s.instances = append(s.instances, instance)
 		if field[bool](m, "installed") && m["phase"] == "Healthy" {

@@ -4,6 +4,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -92,7 +93,7 @@ func (c *targetCluster) list(r *http.Request) (items []string, found bool) {
 		return []string{fmt.Sprintf("{spec: {renewTime: %q}}", time.Now().Format(metav1.RFC3339Micro))}, true
 	case "/api/v1/nodes":
 		return c.forEachNode(func(m *member) string {
-			return fmt.Sprintf("{metadata: {name: %s}, status: %s}", m.name, readiness(m.down == never))
+			return fmt.Sprintf("{metadata: {name: %s}, status: %s}", m.name, readiness(m.down == never || m.etcdFailed && m.absent == never))
 		}), true
 	case "/api/v1/namespaces/kube-system/pods":
 		return c.forEachNode(func(m *member) string {
@@ -119,9 +120,16 @@ func readiness(isReady bool) string {
 	return "{conditions: [{type: Ready, status: 'False'}]}"
 }
 
-// changeTarget first writes to an object that is watched, so that the change has a revision of its own.
+// mark writes to an object that is watched, and returns a revision that follows all earlier writes.
+func (a *administrator) mark() revision {
+	node := ref{kindNode, "", nodeNames[0]}
+	a.patch(node, "metadata: {annotations: {%s: %s}}", changeAnnotation, a.newName("target"))
+	return revisionOf(a.get(node))
+}
+
+// changeTarget gives the change a revision of its own.
 func (a *administrator) changeTarget(members []string, change func(o *observer, member string)) {
-	a.patch(ref{kindNode, "", nodeNames[0]}, "metadata: {annotations: {%s: %s}}", changeAnnotation, a.newName("target"))
+	a.mark()
 	a.history.note(func(o *observer) {
 		for _, name := range members {
 			change(o, name)
@@ -157,4 +165,29 @@ func (a *administrator) removeVoters(args []string) {
 
 func (a *administrator) deleteNodes(args []string) {
 	a.changeTarget(a.surplus(args[0]), (*observer).deleteNode)
+}
+
+// stopEtcd leaves the guest and its pod ready. It lasts until the guest restarts. It spares a member that is not yet healthy,
+// because the mock has no boot IDs by which to tell a result about the previous guest from one about this guest.
+func (a *administrator) stopEtcd(args []string) {
+	vcp, vmi := a.history.latest(memberRef(kindVCP, planeOf(args[0]))), a.history.latest(memberRef(kindVMI, args[0]))
+	if a.connected && vcp != nil && vmi != nil && slices.Contains(vcp.installed, vmi.uid) {
+		a.patch(vmi.ref, "metadata: {annotations: {%s: 'true'}}", etcdStoppedAnnotation)
+	}
+}
+
+func (a *administrator) startEtcd(args []string) {
+	for _, member := range membersOf(args[0]) {
+		a.patch(memberRef(kindVMI, member), "metadata: {annotations: {%s: null}}", etcdStoppedAnnotation)
+	}
+}
+
+func (a *administrator) addDeadVoter(args []string) {
+	if a.connected {
+		a.changeTarget([]string{memberName(args[0], physicalIndex)}, (*observer).addDeadVoter)
+	}
+}
+
+func (a *administrator) removeDeadVoter(args []string) {
+	a.retireVoter(refusal{member: memberName(args[0], physicalIndex)})
 }

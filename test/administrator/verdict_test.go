@@ -1,7 +1,10 @@
 package administrator
 
 import (
+	"fmt"
 	"maps"
+	"os"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -25,7 +28,10 @@ func newStory() *story {
 		s.start(m)
 		installed = append(installed, types.UID("vmi/"+m))
 	}
-	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.installed, o.replicas = installed, 3 })
+	s.write(memberRef(kindVCP, east), func(o *snapshot) {
+		o.installed, o.replicas = installed, 3
+		o.phases = map[string]string{"east-0": "Healthy", "east-1": "Healthy", "east-2": "Healthy"}
+	})
 	s.note(func(o *observer) { o.guarded = o.now })
 	return s
 }
@@ -36,8 +42,8 @@ func (s *story) start(m string) {
 	for _, claim := range h.claims {
 		s.write(memberRef(kindClaim, claim), func(*snapshot) {})
 	}
-	s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware, o.owner = h, "vcp/"+east })
-	s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.node = h, true, m })
+	s.write(memberRef(kindVM, m), func(o *snapshot) { o.hardware, o.owner, o.labelled = h, "vcp/"+east, true })
+	s.write(memberRef(kindVMI, m), func(o *snapshot) { o.hardware, o.ready, o.running, o.node = h, true, true, m })
 }
 
 func (s *story) now() revision { return revision(len(s.entries)) }
@@ -163,10 +169,13 @@ func (s *story) reportLoss() {
 	s.write(memberRef(kindVCP, east), func(o *snapshot) { o.reportsLoss = true })
 }
 
-var stories = map[string]struct {
+// verdicts holds the rule that each story breaks, if any.
+type verdicts map[string]struct {
 	tell func(*story)
 	want rule
-}{
+}
+
+var stories = verdicts{
 	"one eviction": {func(s *story) { s.evict("east-0") }, ""},
 	"an eviction after a crash": {func(s *story) {
 		s.crash("east-1")
@@ -266,11 +275,6 @@ var stories = map[string]struct {
 		s.write(ref{kindNode, "", "east-0"}, func(o *snapshot) { o.override = `["site/east"]` })
 		s.evict("east-0")
 	}, ""},
-	"an eviction while the guard is unreachable": {func(s *story) {
-		s.crash("east-1")
-		s.note(func(o *observer) { o.guarded = never })
-		s.evict("east-0")
-	}, ""},
 	"an eviction while another member runs on a blank disk": {func(s *story) {
 		s.loseClaim("east-1-etcd")
 		s.createBlank("east-1-etcd", true)
@@ -356,8 +360,10 @@ var stories = map[string]struct {
 	}, ruleOverwritten},
 }
 
-func TestObserverTellsViolationsFromAllowedOutcomes(t *testing.T) {
-	for name, tc := range stories {
+func TestObserverTellsViolationsFromAllowedOutcomes(t *testing.T) { stories.check(t) }
+
+func (all verdicts) check(t *testing.T) {
+	for name, tc := range all {
 		t.Run(name, func(t *testing.T) {
 			s := newStory()
 			tc.tell(s)
@@ -386,6 +392,19 @@ func TestTwentySeedsUseEveryActionAndTheirScriptsReplay(t *testing.T) {
 		}
 	}
 	require.Empty(t, slices.Collect(maps.Keys(unused)))
+}
+
+// A new action changes every seed's script. Then look for another seed with these steps, and name it in .ci/lab.
+func TestTheSeedOfCIMeetsAResetAndALostGuard(t *testing.T) {
+	ci, err := os.ReadFile("../../.ci/lab")
+	require.NoError(t, err)
+	var seed uint64
+	var length int
+	_, err = fmt.Sscanf(string(regexp.MustCompile(`-seed \d+ -steps \d+`).Find(ci)), "-seed %d -steps %d", &seed, &length)
+	require.NoError(t, err)
+	text := generate(seed, length).String()
+	require.Regexp(t, `add-dead-voter \S+; await-checks \S+; reset`, text)
+	require.Regexp(t, `stop-etcd \S+; await-checks \S+; drain \S+; stop-controller; evict`, text)
 }
 
 func TestShrinkingKeepsOnlyTheActionsThatMatter(t *testing.T) {
