@@ -228,7 +228,7 @@ func (s *scope) reconcile(ctx context.Context) error {
 func (s *scope) applyChanges(ctx context.Context, next *step) error {
 	// The PDB is urgent, because the controller may be lost at any moment. The disks are recorded before a step deletes a VM,
 	// which is evidence about them.
-	err := errors.Join(s.invalid, s.reconcilePDB(ctx), s.recordDisks(ctx))
+	err := errors.Join(s.invalid, s.reconcilePDB(ctx), s.relabelPods(ctx), s.recordDisks(ctx))
 	if next.verb == create { // a VM gets the class only if it exists, and is created without it otherwise
 		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}

@@ -2,8 +2,10 @@ package vcp
 
 import (
 	"context"
+	"errors"
 	"reflect"
 
+	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -42,6 +44,18 @@ func (s *scope) reconcilePDB(ctx context.Context) error {
 		return nil
 	}
 	return s.applyPDB(ctx, want)
+}
+
+// relabelPods puts the members' pods back under the PDB, which does not protect one that has lost the label.
+func (s *scope) relabelPods(ctx context.Context) (err error) {
+	for _, m := range s.group.Members {
+		if !s.Controls(m) || !m.MayVote() || m.Pod == nil || m.Pod.Labels[markers.Cluster] == s.Name {
+			continue
+		}
+		label := func(pod *corev1.Pod) { metav1.SetMetaDataLabel(&pod.ObjectMeta, markers.Cluster, s.Name) }
+		err = errors.Join(err, client.IgnoreNotFound(hosting.Change(ctx, s.Client, m.Pod, label)))
+	}
+	return err
 }
 
 // relaxPDB gives a PDB that may outlive the control plane its ordinary value, because nothing would lower it later.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -171,4 +172,18 @@ func TestAdministratorGetsANodeBackWithoutTheController(t *testing.T) {
 			p.waitMinAvailable(3)
 		})
 	}
+}
+
+func TestPodThatHasLostItsLabelIsPutBackUnderThePDB(t *testing.T) {
+	e := newEnv(t)
+	p := e.createHealthyPlane("cp", "acceptedRules: null")
+	p.waitMinAvailable(3)
+	e.kubectl("label", "pods", "-l", "vcp-cluster=cp", "--field-selector", "spec.nodeName="+p.host(0), "vcp-cluster-").succeeds()
+	e.eventually("all pods have the label", func() bool {
+		var pods corev1.PodList
+		e.list(&pods, client.MatchingLabels{markers.Cluster: "cp"})
+		return len(pods.Items) == 3
+	})
+	e.controller.Kill()
+	require.ErrorContains(t, e.evict("cp-0"), deniedByPDB)
 }

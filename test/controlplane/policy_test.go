@@ -242,16 +242,19 @@ func (e *env) podDenials() map[string]denial {
 	)
 	e.eventually("pods can be created", func() bool { return e.creation(pod, "a")(e.dryRunAs("")) == nil })
 	foreign, foreignBudget := e.create(pod, "foreign"), e.create(budget, "name: foreign", "app: a")
+	launcher := e.create(pod, "virt-launcher-a")
 	ourBudget := e.create(budget, "name: cp, "+ourLabels, "vcp-cluster: cp")
 	return map[string]denial{
-		"create a pod":                {e.creation(pod, "a"), byRBAC},
-		"delete a foreign pod":        {e.deletion(foreign), "pods: only launcher pods"},
-		"label a pod as a launcher":   {e.change(foreign, "metadata: {labels: {kubevirt.io: virt-launcher}}"), "pods: only the tolerations"},
-		"create a foreign PDB":        {e.creation(budget, "name: a", "vcp-cluster: a"), "budgets: of control planes"},
-		"create a PDB for all pods":   {e.creation(budget, "name: a, "+ourLabels, ""), "budgets: select only the members"},
-		"point its PDB at other pods": {e.change(ourBudget, "spec: {selector: {matchLabels: null}}"), "budgets: select only the members"},
-		"change a foreign PDB":        {e.change(foreignBudget, "spec: {minAvailable: 0}"), "budgets: of control planes"},
-		"delete a foreign PDB":        {e.deletion(foreignBudget), "budgets: of control planes"},
+		"create a pod":                    {e.creation(pod, "a"), byRBAC},
+		"delete a foreign pod":            {e.deletion(foreign), "pods: only launcher pods"},
+		"label a pod as a launcher":       {e.change(foreign, "metadata: {labels: {kubevirt.io: virt-launcher}}"), "pods: only the tolerations"},
+		"label a foreign pod as a member": {e.change(foreign, "metadata: {labels: {vcp-cluster: cp}}"), "pods: only the tolerations"},
+		"give a launcher another label":   {e.change(launcher, "metadata: {labels: {vcp-cluster: cp, app: a}}"), "pods: only the tolerations"},
+		"create a foreign PDB":            {e.creation(budget, "name: a", "vcp-cluster: a"), "budgets: of control planes"},
+		"create a PDB for all pods":       {e.creation(budget, "name: a, "+ourLabels, ""), "budgets: select only the members"},
+		"point its PDB at other pods":     {e.change(ourBudget, "spec: {selector: {matchLabels: null}}"), "budgets: select only the members"},
+		"change a foreign PDB":            {e.change(foreignBudget, "spec: {minAvailable: 0}"), "budgets: of control planes"},
+		"delete a foreign PDB":            {e.deletion(foreignBudget), "budgets: of control planes"},
 	}
 }
 

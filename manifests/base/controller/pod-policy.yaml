@@ -19,12 +19,14 @@ spec:
   validations:
     - message: the controller deletes only launcher pods
       expression: request.operation != 'DELETE' || oldObject.metadata.?labels[?'kubevirt.io'].orValue('') == 'virt-launcher'
-    - message: the controller changes only the tolerations of launcher pods that have no node
+    - message: the controller changes only the tolerations of launcher pods that have no node, and the label vcp-cluster
       expression: >-
-        request.operation != 'UPDATE' || request.name.startsWith('virt-launcher-') && !has(oldObject.spec.nodeName) &&
-        ['labels', 'annotations', 'finalizers', 'ownerReferences'].all(field, variables.after.metadata[?field] == variables.before.metadata[?field]) &&
+        request.operation != 'UPDATE' || request.name.startsWith('virt-launcher-') &&
+        ['annotations', 'finalizers', 'ownerReferences'].all(field, variables.after.metadata[?field] == variables.before.metadata[?field]) &&
+        [object, oldObject].all(pod, pod.metadata.?labels.orValue({}).all(key,
+        key == 'vcp-cluster' || object.metadata.?labels[?key] == oldObject.metadata.?labels[?key])) &&
         [variables.after, variables.before].all(pod, pod.spec.all(field,
-        field == 'tolerations' || variables.after.spec[?field] == variables.before.spec[?field]))
+        field == 'tolerations' && !has(oldObject.spec.nodeName) || variables.after.spec[?field] == variables.before.spec[?field]))
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

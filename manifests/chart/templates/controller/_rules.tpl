@@ -30,7 +30,8 @@
   resources: [secrets]
   verbs: [get, create, patch, delete]
 # delete is for members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without
-# an agent. patch adds tolerations to a pending member that two drains wait for. pod-policy.yaml denies other changes.
+# an agent. patch adds tolerations to a pending member that two drains wait for, and restores the label by which
+# the PodDisruptionBudget selects a pod. pod-policy.yaml denies other changes.
 - apiGroups: [""]
   resources: [pods]
   verbs: [delete, patch]
