@@ -132,14 +132,11 @@ func (d Decision) message(drains quorum.Drains, now time.Time) string {
 
 // Evict takes down a member that the caller has found free to go. A denial is a TooManyRequests error.
 func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Group, m *quorum.Member) error {
-	err := hosting.Evict(ctx, core, m.Pod)
 	// Outside its namespaces, the controller may not delete pods.
-	mayBypassPDB := !group.OutOfScope && group.BudgetBlocks(m)
-	if !apierrors.IsTooManyRequests(err) || !mayBypassPDB {
-		return err
+	if group.OutOfScope || !group.BudgetBlocks(m) {
+		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
 	}
-	// The guard bypasses the PDB only on a cordoned node, and may be unreachable. It does not see our deletions, so this one
-	// needs an admission of its own.
+	// The PDB would deny an eviction. The guard does not see our deletions, so this one needs an admission of its own.
 	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false)
 	if err != nil || d.Member == nil {
 		return err

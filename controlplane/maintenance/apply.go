@@ -9,6 +9,7 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -77,12 +78,15 @@ func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
 	r.backoffs[d.pod.UID] = last
 }
 
+// requestEviction leaves it to the guard to take a member past its PDB, because that also records the use of an override. It
+// does so itself if the guard has not, as when it is unreachable.
 func (r *Reconciler) requestEviction(ctx context.Context, d decision) error {
+	err := hosting.Evict(ctx, r.Core, d.pod)
 	isMembersOwnPod := d.member != nil && d.member.Pod != nil && d.member.Pod.UID == d.pod.UID
-	if !isMembersOwnPod {
-		return hosting.Evict(ctx, r.Core, d.pod)
+	if apierrors.IsTooManyRequests(err) && isMembersOwnPod && d.group.BudgetBlocks(d.member) {
+		return r.gate().Evict(ctx, r.Core, d.group, d.member)
 	}
-	return r.gate().Evict(ctx, r.Core, d.group, d.member)
+	return err
 }
 
 const maxWarnings = 20

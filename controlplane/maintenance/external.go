@@ -100,8 +100,10 @@ func (c *Cluster) checkOtherOperator(host string) problem.Problem {
 		return problem.None
 	}
 	detail := holder + " is working on " + host
+	remedy := "wait until it has finished"
 	if c.machineConfigUpdate(host) == nodedrain.UpdateDegraded {
-		return problem.New(problem.NodeBusy, detail+", which is Degraded", "repair the error that the node's MachineConfigPool reports")
+		detail += ", which is Degraded"
+		remedy = "repair the error that the node's MachineConfigPool reports"
 	}
-	return problem.New(problem.NodeBusy, detail, "wait until it has finished")
+	return problem.New(problem.NodeBusy, detail, remedy)
 }

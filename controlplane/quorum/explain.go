@@ -77,14 +77,19 @@ func (g *Group) Explain(m *Member, now time.Time) problem.Problem {
 
 // explainUpdate is for a healthy member that the target cluster may be about to take down.
 func explainUpdate(state MachineConfigState, detail string) problem.Problem {
-	switch state {
-	case MachineConfigWorking:
-		return problem.New(problem.TargetUpdating, detail, "wait until the target cluster has finished its update")
-	case MachineConfigDegraded:
-		return problem.New(problem.TargetNodeDegraded, detail, "repair what the MachineConfigPool master, or arbiter, reports in the target cluster")
-	default:
-		return problem.New(problem.TargetUpdating, detail, "unless the target cluster is updating, uncordon the node there")
+	if state == MachineConfigDegraded {
+		return DegradedNode(detail, "master, or arbiter,")
 	}
+	remedy := "unless the target cluster is updating, uncordon the node there"
+	if state == MachineConfigWorking {
+		remedy = "wait until the target cluster has finished its update"
+	}
+	return problem.New(problem.TargetUpdating, detail, remedy)
+}
+
+// DegradedNode returns the problem of a voter that the machine-config operator has failed to update.
+func DegradedNode(detail, pool string) problem.Problem {
+	return problem.New(problem.TargetNodeDegraded, detail, "repair the error that the MachineConfigPool "+pool+" reports there")
 }
 
 func (g *Group) remedy(m *Member) string {

@@ -64,7 +64,7 @@ func (s *snapshot) voterProblem(node *item, r result) problem.Problem {
 	}
 	update := s.updateOf(node)
 	if update.machineConfig == quorum.MachineConfigDegraded {
-		return problem.New(problem.TargetNodeDegraded, update.reason, "repair the error that the MachineConfigPool "+machineConfigPool(node)+" reports there")
+		return quorum.DegradedNode(update.reason, machineConfigPool(node))
 	}
 	if update.reason != "" {
 		return problem.New(problem.OtherVoterUpdating, update.reason, "wait until the target cluster has finished its update")

@@ -32,7 +32,7 @@ func (s *snapshot) signals(name string, node *item) []signal {
 		return []signal{{result: result{fault, p}}}
 	}
 	if !s.runsEtcd(node) {
-		p := problem.New(problem.EtcdVoterConditionFalse, "it "+withoutEtcd,
+		p := problem.New(problem.NoEtcdRole, "it "+withoutEtcd,
 			"unless it is still joining, enable etcd on it, or disconnect the control plane and accept the rule etcd-health")
 		return []signal{{result: result{inconclusive, p}}}
 	}

@@ -99,7 +99,7 @@ func TestControllersSpellNoReasonThemselves(t *testing.T) {
 		"ClusterRole", "CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "RoleBinding", "Secret", "VirtualMachine", // kinds
 		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "RecreateDisk", "RestartHungMember", "SuspiciousPassword", // reasons of Events
 		"Completed", "Error", // reasons of a DataVolume's conditions
-		"Off", // a reset protection
+		"Off", "Warn", // reset protections
 	}
 	for path, file := range parseSources(t, token.NewFileSet(), "../*/*.go") {
 		if !choosesReasons(t, path) {

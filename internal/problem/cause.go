@@ -117,6 +117,8 @@ const (
 	TargetNotWatchedYet Cause = "TargetNotWatchedYet"
 	// TargetHasNoNodes means that the target cluster answers, but lists no control plane Nodes.
 	TargetHasNoNodes Cause = "TargetHasNoNodes"
+	// NoEtcdRole means that the member's Node lacks the role `etcd` while other Nodes have it, so the member runs no etcd.
+	NoEtcdRole Cause = "NoEtcdRole"
 	// KubeletSilent means that the member's kubelet has stopped renewing its Lease, so the status of its Node and pods may
 	// be out of date.
 	KubeletSilent Cause = "KubeletSilent"

@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -168,6 +169,8 @@ func checkControllerResumes(t *testing.T, r release) {
 
 	runScenarios(t, c, harness.Client{}, "controller-scenarios.yaml")
 	require.Equal(t, membersBefore, c.snapshot(t, atRest), "members, disks and BMC passwords must survive an upgrade")
+	pdb := decode[policyv1.PodDisruptionBudget](t, c.api.Do(t, "GET /apis/policy/v1/namespaces/cp/poddisruptionbudgets/prod", nil).Text)
+	require.Equal(t, 3, pdb.Spec.MinAvailable.IntValue(), "a control plane that is not connected must hold drains back")
 }
 
 func TestReleasedControllerMetricsAreServed(t *testing.T) {
@@ -200,6 +203,9 @@ func (c *cluster) snapshot(t *testing.T, objects []*unstructured.Unstructured) m
 			maps.Copy(labels, live.GetLabels())
 			delete(labels, "vcp-cluster")
 			delete(labels, "kubevirt-redfish.io/member")
+		}
+		if live.GetKind() == "PodDisruptionBudget" { // it is raised, because the control plane is not connected
+			unstructured.RemoveNestedField(live.Object, "spec", "minAvailable")
 		}
 		state[objectPath(stored)] = []any{live.GetUID(), labels, annotations, live.Object["spec"], live.Object["data"]}
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -191,8 +192,18 @@ func TestCheckReliesOnlyOnProtectionThatIsInstalled(t *testing.T) {
 		c.edit(o)
 		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
 		require.Equal(t, c.safe, len(drainBlockers(cluster, []string{"host-0"}, c.guardReachable)) == 0, name)
-		require.Empty(t, drainBlockers(cluster, []string{"host-2"}, c.guardReachable), name)
+		require.Empty(t, drainBlockers(cluster, []string{"host-2"}, new(true)), name)
 	}
+}
+
+func TestCheckApprovesNoEvictionThatThePDBDeniesWhileTheGuardIsDown(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.Budgets[0].Spec.MinAvailable.IntVal = 3
+	cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	require.Empty(t, drainBlockers(cluster, []string{"host-0"}, new(true)))
+	blockers := drainBlockers(cluster, []string{"host-0"}, new(false))
+	require.Len(t, blockers, 1)
+	require.Equal(t, problem.PDBDenies, blockers[0].Cause)
 }
 
 func TestScopeHidesOtherControlPlanesButNotTheirBlockers(t *testing.T) {
