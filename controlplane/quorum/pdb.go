@@ -126,6 +126,9 @@ func (g *Group) BudgetBlocks(m *Member) bool {
 	return g.Managed && g.readyPodsBesides(m) < required
 }
 
+// IsPDBAboutToBeLowered reports whether the controller's PDB still requires more members than it should by now.
+func (g *Group) IsPDBAboutToBeLowered() bool { return g.enforcedMinAvailable > g.MinAvailable() }
+
 // PDBDenial returns why the controller's PDB keeps a running member while nobody deletes its pod.
 func (g *Group) PDBDenial(m *Member) problem.Problem {
 	ready := g.readyPodsBesides(m)

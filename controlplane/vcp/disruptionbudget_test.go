@@ -51,3 +51,20 @@ func TestOnlyAPDBThatKeepsTooFewIsARolloutStep(t *testing.T) {
 		require.Equal(t, reason, (&rollout{group: g, budget: current}).next().reason, current)
 	}
 }
+
+func TestRolloutOfASoundControlPlaneWaitsForTheLoweredPDBAndEvicts(t *testing.T) {
+	s := newTestEnv(t)
+	setDesiredHealthy := func(n int32) {
+		pdb := fetch[policyv1.PodDisruptionBudget](s, "prod")
+		pdb.Status.DesiredHealthy = n
+		require.NoError(t, s.client.Status().Update(t.Context(), pdb))
+	}
+	setDesiredHealthy(3)
+	s.changeSpec(moreCPUs)
+	require.Empty(t, s.evicted)
+	require.Equal(t, "prod-0 is restarting with the new template", s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"))
+
+	setDesiredHealthy(2)
+	s.settle()
+	require.Equal(t, "prod-0", s.evicted)
+}

@@ -68,6 +68,10 @@ func (s *scope) prepareRestart(ctx context.Context, next *step) (mustWait bool, 
 	if next.unattended && !isChosenForRestart(next.member) {
 		return true, nil // the status records the choice
 	}
+	// The last member has just become healthy. In a moment, this one can be evicted instead of being taken past the PDB.
+	if next.verb == evict && s.group.IsPDBAboutToBeLowered() {
+		return true, nil
+	}
 	return s.applyDefaults(ctx, next.member)
 }
 
