@@ -34,7 +34,9 @@ func (e *env) waitNamespaceProtected() {
 
 func (e *env) waitNamespaceUnprotected() {
 	e.Helper()
-	e.eventually("the namespace can be deleted", func() bool { return e.client.Delete(e.ctx(), e.namespaceObject(), client.DryRunAll) == nil })
+	e.eventually("the namespace can be deleted", func() bool {
+		return client.IgnoreNotFound(e.client.Delete(e.ctx(), e.namespaceObject(), client.DryRunAll)) == nil
+	})
 }
 
 func (e *env) requireOtherNamespaceIsDeleted() {
