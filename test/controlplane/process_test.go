@@ -28,7 +28,7 @@ type apiProxy struct {
 	kubeconfig string
 	// down simulates an API server outage.
 	down atomic.Bool
-	// writes logs each successful write, except to Events and to Leases that hold no step of an operation.
+	// writes logs each successful write, except to Events, and to Leases and claims that hold no step of an operation.
 	writes, forbidden harness.Log
 	// failAfterWrite starts an outage after the next write commits and before its response is delivered.
 	failAfterWrite atomic.Bool
@@ -46,6 +46,7 @@ func (e *env) newProxy(namespace, account string) *apiProxy {
 			w.WriteHeader(http.StatusServiceUnavailable)
 			return
 		}
+		markResetClaim(r)
 		proxy.ServeHTTP(w, r)
 	}))
 	e.Cleanup(func() {
@@ -63,6 +64,20 @@ var (
 	// OwnerReferencesPermissionEnforcement takes up to 30 s to discover a new CRD.
 	transientDenial = regexp.MustCompile(`being terminated|cannot find RESTMapping`)
 )
+
+// resetClaimHeader marks the write with which the guard announces an eviction. Each attempt repeats it, as it does the Lease's.
+const resetClaimHeader = "X-Reset-Claim"
+
+func markResetClaim(r *http.Request) {
+	if r.Method != http.MethodPatch {
+		return
+	}
+	body, _ := io.ReadAll(r.Body)
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	if bytes.Contains(body, []byte(markers.ResetClaim)) {
+		r.Header.Set(resetClaimHeader, "true")
+	}
+}
 
 func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
@@ -82,6 +97,8 @@ func (p *apiProxy) onResponse(response *http.Response) error {
 		response.Body = io.NopCloser(bytes.NewReader(body))
 		return err
 	case r.Method == http.MethodGet, response.StatusCode >= 300, strings.Contains(r.URL.Path, "/events"), bookkeepingLease.MatchString(r.URL.Path):
+		return nil
+	case r.Header.Get(resetClaimHeader) != "":
 		return nil
 	case strings.HasSuffix(r.URL.Path, "/selfsubjectaccessreviews"), r.URL.Query().Has("dryRun"): // nothing is stored
 		return nil
