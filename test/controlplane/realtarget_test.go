@@ -46,7 +46,7 @@ func connectRealTarget(t *testing.T, nodes ...targetcluster.Node) realTarget {
 		require.False(t, r.history.HasExited(), "the watch ended early")
 		require.NotContains(t, r.history.Out.String(), v1alpha1.ReasonQuorumLost, "a majority of the members has run throughout")
 	})
-	require.Contains(t, r.connect(0, "cp", "--target-kubeconfig", r.cluster.Kubeconfig), "now wait for its etcd")
+	require.Contains(t, r.connect(0, "cp", "--target-kubeconfig", r.cluster.Kubeconfig), "the health of its etcd")
 	r.waitCondition(v1alpha1.EtcdVerified, "True", "EtcdVerified")
 	r.waitHealthy()
 	r.waitEvictable("cp-0")

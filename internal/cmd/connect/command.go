@@ -20,10 +20,10 @@ type connectFlags struct {
 const connectHelp = `Connects the controller to the target cluster, which is the cluster whose
 control plane runs in the VMs of the VirtualizedControlPlane NAME.
 
-Without this connection, the controller sees only that a VM is running, and not
-whether it has rejoined etcd. With it, drains and restarts also wait until etcd
-is healthy again. Run the command once, after you have installed the target
-cluster.
+Without this connection, the controller cannot see whether a VM has rejoined
+etcd, so an installed VirtualizedControlPlane holds drains and rollouts back.
+With it, they go ahead whenever etcd can spare a member. Run the command once,
+after you have installed the target cluster.
 
 The command creates a read-only ServiceAccount in the target cluster, and stores
 its kubeconfig in a Secret next to the VirtualizedControlPlane. It then sets

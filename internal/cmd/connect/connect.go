@@ -92,10 +92,10 @@ func (o *Options) report(p *controlPlane, members []member) {
 		}
 	}
 	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
-		o.printf("%s is connected: drains and rollouts now wait for its API server and nodes.\n", o.Plane)
+		o.printf("%s is connected: drains and rollouts now go by the health of its API server and nodes.\n", o.Plane)
 		o.printf("etcd is not verified, because the target cluster does not show its health.\n")
 	} else {
-		o.printf("%s is connected: drains and rollouts now wait for its etcd.\n", o.Plane)
+		o.printf("%s is connected: drains and rollouts now go by the health of its etcd.\n", o.Plane)
 	}
 	if p.group.Target != nil {
 		return
