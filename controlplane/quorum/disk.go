@@ -35,10 +35,10 @@ func (o *Objects) diskRemedy(m *Member) string {
 		return finishReplacement
 	}
 	const giveUp = "unless you can restore the disk, give it up with "
-	if o.Controls(m) {
+	if o.Controls(m) && o.Plane.Spec.Replicas > 1 {
 		return giveUp + "`kubevirt-redfish replace -n " + o.Namespace + " " + m.Name + "`"
 	}
-	// Nothing can replace an unmanaged member, but its node must not stay blocked.
+	// Nothing can replace an unmanaged or single member, but its node must not stay blocked.
 	if m.MayVote() {
 		return giveUp + "`kubevirt-redfish override " + m.Host + " --control-plane " + o.Namespace + "/" + o.Name + " --reason TEXT`"
 	}

@@ -56,3 +56,13 @@ func TestUnmanagedMemberWhoseDiskIsBeingDeletedCanBeGivenUpWithAnOverride(t *tes
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Contains(t, g.CheckRestart(g.Members[0]).String(), "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod --reason TEXT`")
 }
+
+// replace refuses the only member.
+func TestSingleMemberWhoseDiskIsBeingDeletedIsNotSentToReplace(t *testing.T) {
+	g := observeEdited(asSingleMember, withDeletedClaim)
+	require.Contains(t, g.CheckNode("host-0").Remedy, "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod")
+
+	g = observeEdited(asSingleMember, withDeletedClaim, func(o *quorum.Objects) { o.Instances, o.Launchers = nil, nil })
+	require.True(t, g.Members[0].HealthProblem.Exists())
+	require.NotContains(t, g.Members[0].HealthProblem.Remedy, "replace")
+}

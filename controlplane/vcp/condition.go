@@ -200,7 +200,11 @@ func (s *scope) describeDiskFaults() string {
 
 func (s *scope) degraded() metav1.Condition {
 	if lost := s.describeDiskFaults(); lost != "" {
-		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; unless you can restore the disk, run `kubevirt-redfish replace`")
+		lastResort := "run `kubevirt-redfish replace`"
+		if !s.group.Redundant() {
+			lastResort = "reinstall the member or restore a backup"
+		}
+		return condTrue(v1alpha1.Degraded, v1alpha1.ReasonDiskLost, lost+"; unless you can restore the disk, "+lastResort)
 	}
 	hasDegradedMember := s.group.First(isDegraded) != nil
 	if !hasDegradedMember && s.group.HasFailingVoter() {
