@@ -29,6 +29,10 @@ func (a *administrator) drainEveryNode() *violation {
 		a.finishBoot(plane)
 		a.correctDisks([]string{plane})
 		a.startEtcd([]string{plane})
+		// Unmanaged VMs have a start timeout of ten minutes, so no refusal would name this fault in time.
+		if a.specs[plane] == nil {
+			a.attachVolumes([]string{plane})
+		}
 	}
 	harness.Eventually(a, a.guardAnswers, "the guard answers")
 	harness.Eventually(a, func() bool { return len(a.list(kindMaintenance, "")) == 0 }, "the maintenances have ended")
