@@ -126,6 +126,9 @@ func (g *Group) BudgetBlocks(m *Member) bool {
 	return g.Managed && g.readyPodsBesides(m) < required
 }
 
+// IsPDBRaised reports whether the controller's PDB requires more members than it ordinarily does.
+func (g *Group) IsPDBRaised() bool { return g.enforcedMinAvailable > g.OrdinaryMinAvailable() }
+
 // IsPDBAboutToBeLowered reports whether the controller's PDB still requires more members than it should by now.
 func (g *Group) IsPDBAboutToBeLowered() bool { return g.enforcedMinAvailable > g.MinAvailable() }
 

@@ -109,8 +109,11 @@ func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings 
 // if that is unknown.
 func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable *bool) []problem.Problem {
 	blockers := cluster.Blockers(nodes, false)
+	isGuardDown := !ptr.Deref(guardReachable, true)
 	if len(blockers) == 0 && !ptr.Deref(guardReachable, false) {
-		blockers = refusalsWithoutGuard(cluster, nodes, guardReachable != nil)
+		blockers = refusalsWithoutGuard(cluster, nodes, isGuardDown)
+	} else if isGuardDown {
+		blockers = append(blockers, raisedPDBDenials(cluster, nodes)...)
 	}
 	for _, g := range cluster.Groups {
 		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
@@ -141,6 +144,21 @@ func refusalsWithoutGuard(cluster *maintenance.Cluster, nodes []string, isGuardD
 				p = cmp.Or(p, g.PDBDenial(m))
 			}
 			if p.Exists() {
+				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
+			}
+		}
+	}
+	return all
+}
+
+// raisedPDBDenials outlast the remedies of the other blockers, because only the controller lowers its PDB again.
+func raisedPDBDenials(cluster *maintenance.Cluster, nodes []string) (all []problem.Problem) {
+	for _, g := range cluster.Groups {
+		for _, m := range g.Members {
+			if !g.IsPDBRaised() || !slices.Contains(nodes, m.Host) {
+				continue
+			}
+			if p := g.PDBDenial(m); p.Exists() {
 				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 			}
 		}

@@ -206,6 +206,23 @@ func TestCheckApprovesNoEvictionThatThePDBDeniesWhileTheGuardIsDown(t *testing.T
 	require.Equal(t, problem.PDBDenies, blockers[0].Cause)
 }
 
+func TestCheckNamesARaisedPDBBesideItsCauseWhileTheGuardIsDown(t *testing.T) {
+	causes := func(minAvailable int32, guardReachable *bool) (all []problem.Cause) {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Spec.AcceptedRules = nil
+		o.Budgets[0].Spec.MinAvailable.IntVal = minAvailable
+		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		for _, blocker := range drainBlockers(cluster, []string{"host-0"}, guardReachable) {
+			all = append(all, blocker.Cause)
+		}
+		return all
+	}
+	require.Equal(t, []problem.Cause{problem.TargetNotConnected, problem.PDBDenies}, causes(3, new(false)))
+	require.Equal(t, []problem.Cause{problem.TargetNotConnected}, causes(3, new(true)))
+	require.Equal(t, []problem.Cause{problem.TargetNotConnected}, causes(3, nil))
+	require.Equal(t, []problem.Cause{problem.TargetNotConnected}, causes(2, new(false)))
+}
+
 func TestScopeHidesOtherControlPlanesButNotTheirBlockers(t *testing.T) {
 	c := newStatusRunner(t, never)
 	create(t, c, fixture.Host(2), fixture.Host(3))
