@@ -22,7 +22,7 @@ func (p *controlPlane) checkEtcdHealth() []problem {
 	waitsForConnection := len(p.members) > 1 && slices.ContainsFunc(p.members, func(m *member) bool { return isManaged(m.vm) })
 	switch {
 	case waitsForConnection && !p.isConnected():
-		return []problem{{RuleEtcdHealth, "etcd is not verified: drains and rollouts wait for that, unless spec.acceptedRules has this rule.", connect}}
+		return []problem{{RuleEtcdHealth, "etcd is not verified: drains and rollouts wait for that, or can break quorum if spec.acceptedRules has this rule.", connect}}
 	case unprobed == nil:
 		return nil
 	case !p.isConnected():
