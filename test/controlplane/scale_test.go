@@ -56,6 +56,8 @@ func BenchmarkEviction(b *testing.B) {
 	e.controller.Kill()
 	e.kubectl("delete", "-f", "../../manifests/base/controller/webhook.yaml").succeeds()
 	p.annotateGuest("cp-0", guest.KeyReady, "true")
+	// The controller has raised the PDB for its refusal, and is no longer there to lower it.
+	e.kubectl("patch", "-n", p.namespace, "pdb/cp", "--type=merge", "-p", `{"spec":{"minAvailable":2}}`).succeeds()
 	e.kubectl("wait", "-n", p.namespace, "pdb/cp", "--for=jsonpath={.status.disruptionsAllowed}=1").succeeds()
 	baseline := e.timeEvictions(b, "without the guard", drained, requireAllowed)
 
