@@ -113,7 +113,7 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 	if len(blockers) == 0 && !ptr.Deref(guardReachable, false) {
 		blockers = refusalsWithoutGuard(cluster, nodes, isGuardDown)
 	} else if isGuardDown {
-		blockers = append(blockers, raisedPDBDenials(cluster, nodes)...)
+		blockers = append(blockers, refusalsOn(cluster, nodes, raisedPDBDenial)...)
 	}
 	for _, g := range cluster.Groups {
 		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
@@ -133,32 +133,32 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 
 // refusalsWithoutGuard includes the members whose pods the guard would delete if it were reachable. A PDB counts only if the
 // guard is known to be down, because it is meant to be bypassed.
-func refusalsWithoutGuard(cluster *maintenance.Cluster, nodes []string, isGuardDown bool) (all []problem.Problem) {
+func refusalsWithoutGuard(cluster *maintenance.Cluster, nodes []string, isGuardDown bool) []problem.Problem {
+	return refusalsOn(cluster, nodes, func(g *quorum.Group, m *quorum.Member) problem.Problem {
+		p := g.KubeVirtRefusal(m, nodes...)
+		if isGuardDown {
+			p = cmp.Or(p, g.PDBDenial(m))
+		}
+		return p
+	})
+}
+
+// raisedPDBDenial outlasts the remedies of the other blockers, because only the controller lowers its PDB again.
+func raisedPDBDenial(g *quorum.Group, m *quorum.Member) problem.Problem {
+	if !g.IsPDBRaised() {
+		return problem.None
+	}
+	return g.PDBDenial(m)
+}
+
+// refusalsOn collects the refusal of each member on the nodes that has one.
+func refusalsOn(cluster *maintenance.Cluster, nodes []string, refusal func(*quorum.Group, *quorum.Member) problem.Problem) (all []problem.Problem) {
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
 			if !slices.Contains(nodes, m.Host) {
 				continue
 			}
-			p := g.KubeVirtRefusal(m, nodes...)
-			if isGuardDown {
-				p = cmp.Or(p, g.PDBDenial(m))
-			}
-			if p.Exists() {
-				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
-			}
-		}
-	}
-	return all
-}
-
-// raisedPDBDenials outlast the remedies of the other blockers, because only the controller lowers its PDB again.
-func raisedPDBDenials(cluster *maintenance.Cluster, nodes []string) (all []problem.Problem) {
-	for _, g := range cluster.Groups {
-		for _, m := range g.Members {
-			if !g.IsPDBRaised() || !slices.Contains(nodes, m.Host) {
-				continue
-			}
-			if p := g.PDBDenial(m); p.Exists() {
+			if p := refusal(g, m); p.Exists() {
 				all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 			}
 		}
