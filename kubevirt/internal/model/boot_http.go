@@ -39,5 +39,9 @@ func (m *Medium) IsHTTPBootImage() bool { return !m.Is(MediaEmpty) && m.HTTPBoot
 // keeps it, as it would keep an image that its firmware had loaded into memory.
 func (m *Machine) IsHTTPBootImageUnused(b *BootState) bool {
 	cd := m.Medium(redfish.MediaCd)
-	return cd.IsHTTPBootImage() && !b.IsNewerFormat() && !b.BootsVirtualCD() && (!cd.Is(MediaReady) || !m.IsActive())
+	if !cd.IsHTTPBootImage() || b.IsNewerFormat() {
+		return false
+	}
+	mayBeInGuest := cd.Is(MediaReady) && m.IsActive()
+	return !b.BootsVirtualCD() && !mayBeInGuest
 }

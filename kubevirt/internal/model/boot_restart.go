@@ -53,7 +53,10 @@ func (m *Machine) isRestartObsolete(uid string) bool {
 	// Manual keeps a VMI that has ended by itself, so this tells even a replica that did not see the stop.
 	removed := m.VM.RunStrategy == Manual && (m.VMI == nil || !m.VMI.Deleted.IsZero())
 	stopped := m.Stopped || removed || m.VM.RunStrategy == Halted
-	return superseded || copied || stopped || !m.isRestartable()
+	if superseded || copied || stopped {
+		return true
+	}
+	return !m.isRestartable()
 }
 
 // hasHadLaterVMI reports whether another VMI has followed the installer's, even one that no replica has seen.
@@ -73,7 +76,8 @@ func (m *Machine) IsRestartDue() bool {
 
 // IsRestartDecided reports whether the restart that is stored on the VM is due or obsolete.
 func (m *Machine) IsRestartDecided() bool {
-	if !m.HasVM() || m.Boot == nil || m.Boot.Restart == "" || m.PendingStart.IsWaiting() {
+	hasStoredRestart := m.HasVM() && m.Boot != nil && m.Boot.Restart != ""
+	if !hasStoredRestart || m.PendingStart.IsWaiting() {
 		return false
 	}
 	return !m.IsActive() || m.isRestartObsolete(m.Boot.Restart)

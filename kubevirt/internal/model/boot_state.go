@@ -112,7 +112,9 @@ func (b *BootState) isValid() bool {
 	}
 	enabled := []redfish.BootOverrideEnabled{redfish.BootDisabled, redfish.BootOnce, redfish.BootContinuous}
 	targets := []redfish.BootSource{redfish.BootNone, redfish.BootCd, redfish.BootPxe, redfish.BootHdd, redfish.BootNext}
-	return slices.Contains(enabled, b.Enabled) && slices.Contains(targets, b.Target) && (b.CDPosition == nil || *b.CDPosition >= 0)
+	isKnownOverride := slices.Contains(enabled, b.Enabled) && slices.Contains(targets, b.Target)
+	hasValidCDPosition := b.CDPosition == nil || *b.CDPosition >= 0
+	return isKnownOverride && hasValidCDPosition
 }
 
 // IsNewerFormat reports whether a newer version of the service has written the annotation.

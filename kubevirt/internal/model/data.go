@@ -59,7 +59,8 @@ func (d *Disk) IsEphemeral() bool {
 // IsPersistentDisk reports whether one of the spec's disks keeps what the guest writes to it.
 func (h *Hardware) IsPersistentDisk(d *Disk) bool {
 	hasStorage := d.PVC != "" || d.VolumeKind == "hostDisk"
-	return hasStorage && !d.CDROM && !d.IsEphemeral() && !h.isMediaDrive(d.Name)
+	keepsWrites := hasStorage && !d.CDROM && !d.IsEphemeral()
+	return keepsWrites && !h.isMediaDrive(d.Name)
 }
 
 // DeletedClaim returns a PVC of the guest's disks that is being deleted, and that only the VMI keeps. It returns "" if none

@@ -142,7 +142,10 @@ func (w *wireSpec) mediaDrives() []Drive {
 }
 
 func (v *wireVolume) isHotpluggable() bool {
-	return v.DataVolume != nil && v.DataVolume.Hotpluggable || v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.Hotpluggable
+	if v.DataVolume != nil && v.DataVolume.Hotpluggable {
+		return true
+	}
+	return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.Hotpluggable
 }
 
 // topology returns the configured CPU topology. The default is one socket per CPU of the limits or requests, or else

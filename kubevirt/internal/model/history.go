@@ -114,7 +114,8 @@ func (m *Machine) SetVMI(vmi *VMI) {
 	if vmi == nil && m.VMI != nil && m.Expanded == nil {
 		m.Expanded = &m.VMI.Hardware // an approximation until the spec has been expanded
 	}
-	m.ForceRefused = m.ForceRefused && vmi != nil && m.VMI != nil && vmi.UID == m.VMI.UID
+	isSameVMI := vmi != nil && m.VMI != nil && vmi.UID == m.VMI.UID
+	m.ForceRefused = m.ForceRefused && isSameVMI
 	m.VMI = vmi
 }
 

@@ -42,7 +42,7 @@ func (m *Machine) ApplyLegacyState(old *Machine, now func() time.Time) {
 		m.LegacySince = time.Time{}
 		return
 	}
-	if m.LegacySince.IsZero() || old.VM == nil || old.VM.UID != m.VM.UID || !slices.Equal(old.VM.LegacyMarkers, m.VM.LegacyMarkers) {
+	if m.LegacySince.IsZero() || !old.hasLegacyMarkersOf(m.VM) {
 		m.LegacySince = now()
 	}
 	legacy := m.LegacyState()
@@ -56,6 +56,11 @@ func (m *Machine) ApplyLegacyState(old *Machine, now func() time.Time) {
 	if legacy.PendingStart != nil {
 		m.PendingStart = legacy.PendingStart
 	}
+}
+
+// hasLegacyMarkersOf reports whether m holds the same VM as vm, with the same legacy markers.
+func (m *Machine) hasLegacyMarkersOf(vm *VM) bool {
+	return m.IsVM(vm.UID) && slices.Equal(m.VM.LegacyMarkers, vm.LegacyMarkers)
 }
 
 // LegacyState converts the markers. It depends only on the cached objects and LegacySince.
@@ -90,9 +95,11 @@ func (l *LegacyState) convertMedium(m *Machine) {
 	if cd := m.VM.Template.LegacyCD; cd != nil && mayBeLegacyPVCName(m.Name, cd.PVC) {
 		pvc = cd.PVC
 	}
-	usable := inserted && isImageURL(image) && (importing || pvc != "") && (medium.Is(MediaEmpty) || medium.Is(MediaFailed)) && !medium.IsNewerFormat()
+	hasImage := inserted && isImageURL(image)
+	hasVolume := importing || pvc != ""
+	isDriveFree := (medium.Is(MediaEmpty) || medium.Is(MediaFailed)) && !medium.IsNewerFormat()
 	switch {
-	case usable:
+	case hasImage && hasVolume && isDriveFree:
 	case inserted:
 		l.Dropped = append(l.Dropped, markers.LegacyImage)
 		return
@@ -113,7 +120,11 @@ func (l *LegacyState) convertMedium(m *Machine) {
 
 func isImageURL(image string) bool {
 	u, err := url.Parse(image)
-	return err == nil && len(image) <= maxLegacyURLLength && u.Host != "" && (strings.EqualFold(u.Scheme, "http") || strings.EqualFold(u.Scheme, "https"))
+	if err != nil || len(image) > maxLegacyURLLength {
+		return false
+	}
+	hasHTTPScheme := strings.EqualFold(u.Scheme, "http") || strings.EqualFold(u.Scheme, "https")
+	return hasHTTPScheme && u.Host != ""
 }
 
 // legacyTaskID returns an ID that is the same on every replica.
@@ -202,7 +213,8 @@ func parseLegacyOrders(text string) (orders map[string]int64, ok bool) {
 // legacyOriginalPolicy returns the rebootPolicy that the legacy implementation replaced, or nil.
 func (m *Machine) legacyOriginalPolicy() *string {
 	old, present := m.VM.LegacyMarkers.value(markers.LegacyPolicy)
-	if !present || m.VM.Template.RebootPolicy != RebootPolicyTerminate || old != "" && old != rebootPolicyReboot {
+	wasDefault := old == "" || old == rebootPolicyReboot
+	if !present || !wasDefault || m.VM.Template.RebootPolicy != RebootPolicyTerminate {
 		return nil
 	}
 	return &old

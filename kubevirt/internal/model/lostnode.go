@@ -45,7 +45,12 @@ func (m *Machine) notReady() *Condition {
 // condition to False without a reason (kubernetes pkg/controller/util/node: MarkPodsNotReady).
 func (m *Machine) trackLostNode() {
 	ready := m.notReady()
-	m.nodeLost = ready != nil && (ready.Reason == "" || ready.Reason == podTerminating && m.nodeLost && m.origin.uid == m.VMI.UID)
+	if ready == nil {
+		m.nodeLost = false
+		return
+	}
+	wasLost := m.nodeLost && m.origin.uid == m.VMI.UID
+	m.nodeLost = ready.Reason == "" || ready.Reason == podTerminating && wasLost
 }
 
 // AsEvicted returns the machine as it will be once KubeVirt has noticed that the pod of its VMI is terminating.

@@ -89,7 +89,11 @@ func (r *VM) ExpansionKey() ExpansionKey { return ExpansionKey{r.UID, r.Generati
 
 // NeedsExpansion reports whether the hardware is unknown until the instance type and preference are applied.
 func (m *Machine) NeedsExpansion() bool {
-	return m.VM != nil && (m.VM.Instancetype != "" || m.VM.Preference != "") && !m.IsActive() && m.ExpandedFor != m.VM.ExpansionKey()
+	if m.VM == nil || m.IsActive() {
+		return false
+	}
+	isExpandable := m.VM.Instancetype != "" || m.VM.Preference != ""
+	return isExpandable && m.ExpandedFor != m.VM.ExpansionKey()
 }
 
 // Ref identifies the VM in grants. m.VM must not be nil.

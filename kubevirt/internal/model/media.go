@@ -46,7 +46,8 @@ func (s *MediaSet) WithVolumes(volumes []*Volume) *MediaSet {
 }
 
 func (s *MediaSet) isEmpty() bool {
-	return s.CD == nil && s.usb == nil && s.action == nil && len(s.Volumes) == 0
+	hasMedium := s.CD != nil || s.usb != nil
+	return !hasMedium && s.action == nil && len(s.Volumes) == 0
 }
 
 // HasMedia reports whether the VM has a medium, a media volume or a virtual media drive.
@@ -156,8 +157,11 @@ func (m *Machine) HasFailedCleanup(v *Volume) bool {
 func (m *Machine) IsImporting() bool { return slices.ContainsFunc(MediaDevices, m.IsImportingInto) }
 
 func (m *Machine) IsImportingInto(device redfish.MediaID) bool {
-	medium, v := m.Medium(device), m.Volume(device)
-	return medium.Is(MediaImporting) || medium.Is(MediaReady) && medium.Hotpluggable && v != nil && v.Deleted.IsZero() && v.Phase != VolumeSucceeded
+	medium := m.Medium(device)
+	v := m.Volume(device)
+	isHotplugged := medium.Is(MediaReady) && medium.Hotpluggable
+	isIncomplete := v != nil && v.Deleted.IsZero() && v.Phase != VolumeSucceeded
+	return medium.Is(MediaImporting) || isHotplugged && isIncomplete
 }
 
 // EjectedMedium returns the device's medium, which must not be nil, as it is after an eject.

@@ -23,7 +23,8 @@ func (r *VMI) HasLiveLauncher() bool {
 // HasRequest reports whether the VM's status has a state change request with the action.
 func (m *Machine) HasRequest(action string) bool {
 	for _, r := range m.VM.Requests {
-		if r.Action == action && (action == ActionStart || m.VMI != nil && r.UID == m.VMI.UID) {
+		namesCurrentVMI := m.VMI != nil && r.UID == m.VMI.UID
+		if r.Action == action && (action == ActionStart || namesCurrentVMI) {
 			return true
 		}
 	}
@@ -38,7 +39,15 @@ const (
 
 // IsStopping reports whether an active VMI is shutting down or has been asked to.
 func (m *Machine) IsStopping() bool {
-	return m.IsActive() && (!m.VMI.Deleted.IsZero() || m.VMI.UID == m.StoppingUID || m.VM.RunStrategy == Halted && !m.VMLagsVMI())
+	if !m.IsActive() {
+		return false
+	}
+	return m.isVMIToldToStop() || m.VM.RunStrategy == Halted && !m.VMLagsVMI()
+}
+
+// isVMIToldToStop reports whether the VMI, which must exist, is being deleted or has had a stop request.
+func (m *Machine) isVMIToldToStop() bool {
+	return !m.VMI.Deleted.IsZero() || m.VMI.UID == m.StoppingUID
 }
 
 // WillStart reports whether KubeVirt will create a VMI when none is active (pkg/virt-controller/watch/vm:
@@ -65,7 +74,10 @@ func (m *Machine) WillStart() bool {
 // WillRestart reports whether KubeVirt will replace the VMI that is stopping. With run strategy Always, a stop request
 // or a deleted VMI amounts to a restart.
 func (m *Machine) WillRestart() bool {
-	return m.IsStopping() && (m.HasRequest(ActionStart) || m.VM.RunStrategy == Always || m.VM.RunStrategy == Once)
+	if !m.IsStopping() {
+		return false
+	}
+	return m.HasRequest(ActionStart) || m.VM.RunStrategy == Always || m.VM.RunStrategy == Once
 }
 
 // WillBeOff reports whether the VM is off or will be without further action.
@@ -146,7 +158,8 @@ func (m *Machine) NeedsStartRequest(to RunStrategy) bool {
 // IsStartIgnored reports whether KubeVirt would ignore a start request. With Manual, a finished VMI remains until a
 // stop is requested, and a guest that exits early leaves its start request behind.
 func (m *Machine) IsStartIgnored() bool {
-	return m.VM.RunStrategy == Manual && m.VMI != nil && m.VMI.IsFinal() && m.VMI.Deleted.IsZero() && m.VMI.UID != m.StoppingUID
+	hasFinishedVMI := m.VMI != nil && m.VMI.IsFinal()
+	return m.VM.RunStrategy == Manual && hasFinishedVMI && !m.isVMIToldToStop()
 }
 
 func (m *Machine) IsPaused() bool {
@@ -190,6 +203,12 @@ var protections = map[string]Protection{"Warn": ProtectionWarn, "Refuse": Protec
 
 // IsReady reports whether the guest is running, ready and not stopping.
 func (m *Machine) IsReady() bool {
-	return m.HasVM() && m.VM.Deleted.IsZero() && m.IsActive() && m.VMI.Phase == PhaseRunning &&
-		!m.IsStopping() && !m.IsPaused() && (m.VMI.Conditions.IsTrue("Ready") || m.VM.HealthyVMI == m.VMI.UID)
+	if !m.HasVM() || !m.VM.Deleted.IsZero() {
+		return false
+	}
+	isRunning := m.IsActive() && m.VMI.Phase == PhaseRunning
+	if !isRunning || m.IsStopping() || m.IsPaused() {
+		return false
+	}
+	return m.VMI.Conditions.IsTrue("Ready") || m.VM.HealthyVMI == m.VMI.UID
 }

@@ -109,7 +109,8 @@ func (v *Volume) HasNoStorageClass() bool {
 // quotaError returns the condition that reports an exceeded ResourceQuota, or nil. For scratch and populator PVCs only its
 // message says so, and the message may outlast the error.
 func (v *Volume) quotaError() *Condition {
-	if v.Running.HasStatus("True") || v.Running != nil && (v.Running.Reason == "Error" || v.Running.Reason == "Completed") {
+	hasImporterExited := v.Running != nil && (v.Running.Reason == "Error" || v.Running.Reason == "Completed")
+	if v.Running.HasStatus("True") || hasImporterExited {
 		return nil
 	}
 	for _, c := range []*Condition{v.Bound, v.Running} {
@@ -137,7 +138,10 @@ func (v *Volume) failsWith(message *regexp.Regexp) bool {
 }
 
 func (v *Volume) HasFailedPermanently() bool {
-	return v.Phase == VolumeFailed || v.Restarts >= MaxImporterRestarts && (v.failsWith(permanentErrors) || v.failsWith(certificateErrors))
+	if v.Phase == VolumeFailed {
+		return true
+	}
+	return v.Restarts >= MaxImporterRestarts && (v.failsWith(permanentErrors) || v.failsWith(certificateErrors))
 }
 
 // wireVolumeMeta is the metadata of a DataVolume or PVC.

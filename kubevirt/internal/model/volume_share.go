@@ -100,7 +100,10 @@ func (s *Share) OtherOwnerIndex(vmUID string) int {
 func (s *Share) HasOtherOwners(vmUID string) bool { return s.OtherOwnerIndex(vmUID) >= 0 }
 
 func (s *Share) HasUser(u VolumeUser) bool {
-	return s != nil && s.IsKnownFormat() && s.OwnerIndex(u.VM) >= 0 && slices.ContainsFunc(s.Users, u.equal)
+	if s == nil || !s.IsKnownFormat() {
+		return false
+	}
+	return s.OwnerIndex(u.VM) >= 0 && slices.ContainsFunc(s.Users, u.equal)
 }
 
 func (u VolumeUser) equal(other VolumeUser) bool {
@@ -135,7 +138,12 @@ func (m *Medium) SharedName() string {
 // IsShareable reports whether any client would get the same image: it needs no credentials, TLS verification is not
 // skipped, and its size and fingerprint are known.
 func (m *Medium) IsShareable() bool {
-	return m.UserName == "" && (!m.Unverified || !IsHTTPS(m.Image)) && m.Size > 0 && m.Fingerprint != ""
+	if m.UserName != "" {
+		return false
+	}
+	skipsVerification := m.Unverified && IsHTTPS(m.Image)
+	isIdentified := m.Size > 0 && m.Fingerprint != ""
+	return !skipsVerification && isIdentified
 }
 
 // AsExclusive returns a copy that uses an exclusive volume.

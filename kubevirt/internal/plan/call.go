@@ -142,7 +142,8 @@ func (c Call) mustWait(m *model.Machine) bool {
 	if m.StorageOperation() == "" {
 		return false
 	}
-	return c.NewStrategy(m) != "" || c.Verb == Unpause || c.StartsVMI() && m.IsRestoring()
+	startsDuringRestore := c.StartsVMI() && m.IsRestoring()
+	return c.NewStrategy(m) != "" || c.Verb == Unpause || startsDuringRestore
 }
 
 // Operations returns the JSON patch of a call that updates the VM or its status, or nil for other calls. m is the
@@ -173,12 +174,13 @@ func (c Call) Operations(m *model.Machine) []Operation {
 // StrategyOps changes the run strategy if it is unchanged. A VM keeps spec.running as long as that can express it.
 func StrategyOps(m *model.Machine, to model.RunStrategy) []Operation {
 	test := testRunStrategy(m)
+	fitsSpecRunning := to == model.Always || to == model.Halted
 	switch {
-	case m.IsHeld() && m.Hold().SpecRunning && (to == model.Always || to == model.Halted):
+	case m.IsHeld() && m.Hold().SpecRunning && fitsSpecRunning:
 		return []Operation{test, {Op: "remove", Path: "/spec/runStrategy"}, {Op: "add", Path: "/spec/running", Value: to == model.Always}}
 	case !m.VM.UsesSpecRunning:
 		return []Operation{test, {Op: "replace", Path: "/spec/runStrategy", Value: to}}
-	case to == model.Always, to == model.Halted:
+	case fitsSpecRunning:
 		return []Operation{test, {Op: "replace", Path: "/spec/running", Value: to == model.Always}}
 	default:
 		return []Operation{test, {Op: "remove", Path: "/spec/running"}, {Op: "add", Path: "/spec/runStrategy", Value: to}}

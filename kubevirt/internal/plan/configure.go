@@ -70,7 +70,8 @@ func withFirmware(m *model.Machine, old *model.BootState, firmware firmwarePlan,
 
 // AffectsBoot reports whether the change sets the override, its URI, the firmware or the boot order.
 func AffectsBoot(change redfish.Change) bool {
-	setsOverride := change.Enabled != nil || change.Target != nil || change.Next != nil || change.HTTPBootURI != nil
+	setsTarget := change.Target != nil || change.Next != nil || change.HTTPBootURI != nil
+	setsOverride := change.Enabled != nil || setsTarget
 	setsFirmware := change.UEFI != nil || change.SecureBoot != nil
 	setsOrder := change.Order != nil || change.EnableDevice != nil
 	return setsOverride || setsFirmware || setsOrder
@@ -139,8 +140,17 @@ func requestedOverride(old *model.BootState, change redfish.Change) *model.BootS
 // isSameOverride ignores the settings of other targets.
 func isSameOverride(a, b *model.BootState) bool {
 	target := a.ReportedTarget()
-	return a.Enabled == b.Enabled && target == b.ReportedTarget() &&
-		(target != redfish.BootNext || a.Next == b.Next) && (target != redfish.BootHTTP || a.HTTPURI == b.HTTPURI)
+	if a.Enabled != b.Enabled || target != b.ReportedTarget() {
+		return false
+	}
+	switch target {
+	case redfish.BootNext:
+		return a.Next == b.Next
+	case redfish.BootHTTP:
+		return a.HTTPURI == b.HTTPURI
+	default:
+		return true
+	}
 }
 
 // validateBootNext applies the rules of ComputerSystem.Boot.BootNext.

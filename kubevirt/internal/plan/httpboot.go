@@ -21,12 +21,14 @@ type HTTPBootStep struct {
 
 // NextHTTPBootStep returns the step for a change, or why UefiHttp is not possible.
 func NextHTTPBootStep(m *model.Machine, change redfish.Change) (HTTPBootStep, error) {
-	old, cd := m.Override(), m.Medium(redfish.MediaCd)
+	old := m.Override()
+	cd := m.Medium(redfish.MediaCd)
 	next := requestedOverride(old, change)
 	setsOverride := change.Enabled != nil || change.Target != nil || change.HTTPBootURI != nil
 	efi, _ := requestedFirmware(m.FirmwareSource(), nil, change)
+	setsOverrideOrMode := setsOverride || change.UEFI != nil
 	switch {
-	case next.BootsHTTP() && !efi && (setsOverride || change.UEFI != nil):
+	case setsOverrideOrMode && next.BootsHTTP() && !efi:
 		return HTTPBootStep{}, &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: "The target UefiHttp requires the boot mode UEFI. Use the target Cd with BIOS."}
 	case !setsOverride:
 		return HTTPBootStep{}, nil
@@ -55,7 +57,10 @@ func armedHTTPBootStep(cd *model.Medium, old *model.BootState, change redfish.Ch
 func ConfigureWithCD(m *model.Machine, change redfish.Change, cd *model.Medium, caps model.Capabilities) (Patch, error) {
 	if cd == m.Medium(redfish.MediaCd) {
 		patch, err := Configure(m, change, caps)
-		if !patch.IsEmpty() && m.VM.HasAnnotations && (cd.IsHTTPBootImage() || requestedOverride(m.Override(), change).BootsHTTP()) {
+		if patch.IsEmpty() || !m.VM.HasAnnotations {
+			return patch, err
+		}
+		if cd.IsHTTPBootImage() || requestedOverride(m.Override(), change).BootsHTTP() {
 			patch.Spec = append(patch.Spec, testAnnotation(markers.MediaCd, m.VM.Annotations.MediaCd))
 		}
 		return patch, err

@@ -299,7 +299,10 @@ func mustAttachAgain(m *model.Machine, device redfish.MediaID, v *model.Volume) 
 	if medium.Withheld {
 		return !m.IsWithheldFrom(device)
 	}
-	return medium.Hotpluggable && m.HotplugBlocker() != "" && (!m.IsActive() || m.WaitsFor(v.Name))
+	if !medium.Hotpluggable || m.HotplugBlocker() == "" {
+		return false
+	}
+	return !m.IsActive() || m.WaitsFor(v.Name)
 }
 
 // UnreadableStep times out imports while the namespace's DataVolumes cannot be read.

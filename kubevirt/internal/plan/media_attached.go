@@ -12,7 +12,7 @@ import (
 // That applies to a copied medium, and to any for which a VMI waits. isBound looks up a PVC in the cache.
 func VolumeInDoubt(m *model.Machine, device redfish.MediaID, isBound func(pvc string) bool) string {
 	medium := m.Medium(device)
-	if !medium.Is(model.MediaReady) || medium.IsAdopted() || CheckMutable(m, device) != nil || m.IsRestoring() {
+	if !isAttachedByService(medium) || CheckMutable(m, device) != nil || m.IsRestoring() {
 		return ""
 	}
 	name := m.AttachedVolumeName(device, medium)
@@ -27,6 +27,11 @@ func VolumeInDoubt(m *model.Machine, device redfish.MediaID, isBound func(pvc st
 	default:
 		return name
 	}
+}
+
+// isAttachedByService reports whether the medium is ready, and not in the legacy implementation's drive.
+func isAttachedByService(medium *model.Medium) bool {
+	return medium.Is(model.MediaReady) && !medium.IsAdopted()
 }
 
 // VolumeVerdict says what becomes of a volume in a VM's drive.
@@ -78,6 +83,11 @@ func MustKeepLostVolume(m *model.Machine, device redfish.MediaID, volume string)
 // ShouldImportAgain reports whether a medium that has lost its volume is replaced rather than marked as failed: the VM
 // is to boot from it, and it has a source that needs no password.
 func ShouldImportAgain(m *model.Machine, device redfish.MediaID) bool {
+	isBootDevice := device == redfish.MediaCd && m.Override().BootsVirtualCD()
+	if !isBootDevice {
+		return false
+	}
 	medium := m.Medium(device)
-	return device == redfish.MediaCd && m.Override().BootsVirtualCD() && medium.Image != "" && medium.UserName == "" && !medium.IsUpload()
+	hasSource := medium.Image != "" && !medium.IsUpload()
+	return hasSource && medium.UserName == ""
 }

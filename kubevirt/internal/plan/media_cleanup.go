@@ -76,12 +76,15 @@ func HasInvalidDrive(m *model.Machine, caps model.Capabilities) bool {
 }
 
 func isDriveInvalid(m *model.Machine, device redfish.MediaID, caps model.Capabilities) bool {
-	switch s := m.Drive(device); {
-	case s == nil:
+	s := m.Drive(device)
+	if s == nil {
 		return false
+	}
+	needsEmptyTray := s.DiskIndex >= 0 && (s.PVC == "" || s.Hotpluggable)
+	switch {
 	case !m.ExpectsDrive(device), m.VM.Template.HasUnsupportedBus(s):
 		return true
-	case !caps.EmptyTray && s.DiskIndex >= 0 && (s.PVC == "" || s.Hotpluggable):
+	case needsEmptyTray && !caps.EmptyTray:
 		return true // KubeVirt no longer allows that, and refuses every update of the VM
 	default:
 		return s.PVC != "" && s.PVC != m.DesiredVolume(device)
@@ -107,7 +110,8 @@ func isOrphaned(m *model.Machine, v *model.Volume, now time.Time) (orphan bool, 
 	case medium == nil, v.Name != model.VolumeName(m.VM.UID, v.Device, medium): // replaced, never applied, or lost to a concurrent insertion
 		return true, time.Time{}
 	default:
-		return medium.State == model.MediaFailed || medium.State == model.MediaEmpty || medium.State == model.MediaReady && medium.Shared > 0, time.Time{}
+		usesSharedVolume := medium.State == model.MediaReady && medium.Shared > 0
+		return medium.State == model.MediaFailed || medium.State == model.MediaEmpty || usesSharedVolume, time.Time{}
 	}
 }
 
@@ -117,9 +121,15 @@ func hasObsoletePod(m *model.Machine, v *model.Volume) bool {
 	if v.Pod == nil || !v.Pod.Deleted.IsZero() || v.OwnerUID != m.VM.UID {
 		return false
 	}
-	return m.IsImported(v) || !v.Deleted.IsZero() || v.Pod.PVCUID != v.UID || v.Pod.Phase == model.PodFailed && !v.Pod.Permanent
+	hasLostPVC := !v.Deleted.IsZero() || v.Pod.PVCUID != v.UID
+	needsReplacement := v.Pod.Phase == model.PodFailed && !v.Pod.Permanent
+	return m.IsImported(v) || hasLostPVC || needsReplacement
 }
 
 func isLegacyPVCUnused(m *model.Machine, medium *model.Medium) bool {
-	return medium.LegacyPVCName() != "" && !medium.IsAdopted() && !m.VM.Template.HasLegacyCD(medium) && !(m.IsActive() && m.VMI.Hardware.HasLegacyCD(medium))
+	if medium.LegacyPVCName() == "" || medium.IsAdopted() {
+		return false
+	}
+	isInVMI := m.IsActive() && m.VMI.Hardware.HasLegacyCD(medium)
+	return !m.VM.Template.HasLegacyCD(medium) && !isInVMI
 }

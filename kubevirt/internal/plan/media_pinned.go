@@ -13,15 +13,20 @@ var volumeAffinityConflict = regexp.MustCompile(`volume node affinity conflict|P
 
 // unpinStep keeps an imported volume that is local to a node from blocking a start.
 func unpinStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in MediaInput) MediaStep {
-	medium, node := m.Medium(device), in.NodeOf(v.Name)
+	medium := m.Medium(device)
+	node := in.NodeOf(v.Name)
+	if node == "" {
+		return MediaStep{Verb: MediaWait}
+	}
+	isOnOtherNode := m.VMI != nil && m.VMI.Node != "" && m.VMI.Node != node
 	switch {
-	case node != "" && medium.Hotpluggable && !m.IsActive() && !m.WillStart():
+	case medium.Hotpluggable && !m.IsActive() && !m.WillStart():
 		return MediaStep{Verb: MediaAttach} // as a plain volume: the scheduler does not see hotplugged ones
-	case node == "", !m.WaitsFor(v.Name):
+	case !m.WaitsFor(v.Name):
 		return MediaStep{Verb: MediaWait}
 	case !model.IsStalled(m.VMI.Created, in.Now):
 		return MediaStep{Verb: MediaWait, RequeueAt: m.VMI.Created.Add(model.StallAfter)}
-	case medium.Hotpluggable && m.VMI.Node != "" && m.VMI.Node != node && !m.IsInGuest(device):
+	case medium.Hotpluggable && isOnOtherNode && !m.IsInGuest(device):
 		return MediaStep{Verb: MediaAttach} // the VMI is then stuck on the volume and is replaced
 	case medium.Hotpluggable:
 		return MediaStep{Verb: MediaWait}

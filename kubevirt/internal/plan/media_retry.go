@@ -44,5 +44,5 @@ func ImportRetries(m *model.Machine) []ImportRetry {
 func lacksVolume(m *model.Machine, device redfish.MediaID) bool {
 	medium := m.Medium(device)
 	ejectedByStart := device == redfish.MediaCd && m.IsHTTPBootImageUnused(m.Override())
-	return medium.Is(model.MediaReady) && !medium.IsAdopted() && !m.HasVolume(device) && !ejectedByStart
+	return isAttachedByService(medium) && !m.HasVolume(device) && !ejectedByStart
 }

@@ -13,8 +13,11 @@ import (
 // canLeaveShare reports whether the VM no longer needs a shared volume. As in isOrphaned, the cached VM may be older
 // than the volume.
 func canLeaveShare(m *model.Machine, v *model.Volume, now time.Time) (ok bool, requeueAt time.Time) {
-	if !v.Share.IsKnownFormat() || v.Share.OwnerIndex(m.VM.UID) < 0 || !v.Deleted.IsZero() ||
-		m.VM.Template.UsesVolume(v.Name) || m.VMIUses(v.Name) || awaitsShare(m, v.Name) {
+	isOwner := v.Share.IsKnownFormat() && v.Share.OwnerIndex(m.VM.UID) >= 0
+	if !isOwner || !v.Deleted.IsZero() {
+		return false, time.Time{}
+	}
+	if m.VM.Template.UsesVolume(v.Name) || m.VMIUses(v.Name) || awaitsShare(m, v.Name) {
 		return false, time.Time{}
 	}
 	for _, u := range v.Share.Users {

@@ -53,7 +53,9 @@ func HasWork(m *model.Machine) bool {
 	a := &m.VM.Annotations
 	hasPowerRecord := m.PendingStart.IsWaiting() || m.HasStaleStrategy() || a.Hold != ""
 	hasInstaller := a.InstallerBoot != "" || m.IsInstallerVMI()
-	return hasPowerRecord || hasInstaller || m.HasBootOrMedia() || m.StatePVC != nil || !m.LegacySince.IsZero()
+	hasDeviceState := m.HasBootOrMedia() || m.StatePVC != nil
+	hasOwnState := hasPowerRecord || hasInstaller || hasDeviceState
+	return hasOwnState || !m.LegacySince.IsZero()
 }
 
 // Input is what the rules depend on besides the machine.

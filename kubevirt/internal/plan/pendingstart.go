@@ -75,7 +75,10 @@ const StartFailedMessage = "pending start failed"
 func mustForceAgain(m *model.Machine, in Input) bool {
 	start := m.PendingStart
 	wasInterrupted := !start.Forced.IsZero() && !start.NotBefore.IsZero()
-	return wasInterrupted && m.IsStopping() && in.planner(m).canForce() && !model.IsStalled(start.Forced, in.Now)
+	if !wasInterrupted || model.IsStalled(start.Forced, in.Now) {
+		return false
+	}
+	return m.IsStopping() && in.planner(m).canForce()
 }
 
 // startCall returns the next call towards the start, or false while it must wait.
@@ -107,7 +110,10 @@ func startCall(m *model.Machine, now time.Time) (call Call, ok bool) {
 
 // keepsFinishedVMI is true under Manual and Once. Any other finished VMI is on its way out.
 func keepsFinishedVMI(m *model.Machine) bool {
-	return m.VMI != nil && m.VMI.Deleted.IsZero() && (m.VM.RunStrategy == model.Once || m.IsStartIgnored())
+	if m.VMI == nil || !m.VMI.Deleted.IsZero() {
+		return false
+	}
+	return m.VM.RunStrategy == model.Once || m.IsStartIgnored()
 }
 
 // waitToStart fails a pending start whose previous VMI does not go away. Imports and snapshots have timeouts of their
@@ -137,7 +143,10 @@ func stuckStartStep(m *model.Machine, in Input) Step {
 	// A VM that has requests or still reads as Halted does not reflect its start yet.
 	isSettled := len(m.VM.Requests) == 0 && m.VM.RunStrategy != model.Halted && !m.PendingStart.IsWaiting()
 	canHalt := m.VM.Deleted.IsZero() && m.StorageOperation() == ""
-	if !isSettled || !canHalt || !in.VolumesSynced || !m.IsStuckOnVolume() {
+	if !isSettled || !canHalt {
+		return Step{}
+	}
+	if !in.VolumesSynced || !m.IsStuckOnVolume() {
 		return Step{}
 	}
 	r := in.planner(m)

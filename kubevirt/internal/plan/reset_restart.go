@@ -83,9 +83,11 @@ func (r resetPlanner) withdrawCalls() []Call {
 // restartVisible waits for the start request or the new VMI. A stopping VMI is not enough: a power-off that follows
 // must see the start request, which comes from another watch.
 func (r resetPlanner) restartVisible() func(*model.Machine) bool {
-	uid, requests := r.m.VMI.UID, r.Allowed.Restart
+	uid := r.m.VMI.UID
+	requests := r.Allowed.Restart
 	return func(m *model.Machine) bool {
-		return !requests || m.HasRequest(model.ActionStart) || m.IsActive() && m.VMI.UID != uid
+		hasNewVMI := m.IsActive() && m.VMI.UID != uid
+		return !requests || m.HasRequest(model.ActionStart) || hasNewVMI
 	}
 }
 

@@ -43,21 +43,32 @@ func (r resetPlanner) powerOff(force bool) Plan {
 // (pkg/virt-api/rest/lifecycle.go: getChangeRequestJson).
 func (r resetPlanner) stopReplacesRequests(force bool) bool {
 	m := r.m
-	if !r.Allowed.Stop || m.IsHeld() || !m.IsActive() || len(m.AwaitedDrives()) > 0 || m.MayIgnoreRequests() {
+	if !r.Allowed.Stop || !m.IsActive() {
 		return false
 	}
-	return m.VM.RunStrategy == model.Manual || m.VM.RunStrategy == model.RerunOnFailure || m.VM.RunStrategy == model.Halted && force && m.HasGracePeriod()
+	if m.IsHeld() || len(m.AwaitedDrives()) > 0 || m.MayIgnoreRequests() {
+		return false
+	}
+	if m.VM.RunStrategy == model.Halted {
+		return force && m.HasGracePeriod()
+	}
+	return stopsByRequest(m.VM.RunStrategy)
+}
+
+// stopsByRequest reports whether the stop subresource adds a stop request and leaves the run strategy as it is.
+func stopsByRequest(strategy model.RunStrategy) bool {
+	return strategy == model.Manual || strategy == model.RerunOnFailure
 }
 
 // needsHalt reports whether only Halted can stop the VM: its run strategy takes stop requests, which need a VMI.
 func (r resetPlanner) needsHalt() bool {
 	m := r.m
-	return !m.IsActive() && !m.IsStartIgnored() && (m.VM.RunStrategy == model.Manual || m.VM.RunStrategy == model.RerunOnFailure)
+	return !m.IsActive() && !m.IsStartIgnored() && stopsByRequest(m.VM.RunStrategy)
 }
 
 // takesStopRequests reports whether a stop request keeps the VM off.
 func (r resetPlanner) takesStopRequests() bool {
-	return !r.m.IsHeld() && (r.m.VM.RunStrategy == model.Manual || r.m.VM.RunStrategy == model.RerunOnFailure)
+	return !r.m.IsHeld() && stopsByRequest(r.m.VM.RunStrategy)
 }
 
 // canHalt reports whether the run strategy can be changed.
@@ -95,6 +106,7 @@ func (r resetPlanner) stopCalls(force bool) []Call {
 // as under Always during a snapshot: KubeVirt would replace the VMI however it ends.
 func (r resetPlanner) stopCallsWithoutHalt(force bool) []Call {
 	m := r.m
+	canForceStop := force && r.Allowed.Stop
 	switch {
 	case !m.IsActive():
 		return r.killAloneCalls(force)
@@ -102,7 +114,7 @@ func (r resetPlanner) stopCallsWithoutHalt(force bool) []Call {
 		return []Call{{Verb: Stop, Force: force}}
 	case r.takesStopRequests() && !slices.Contains(r.Refused, RequestStop):
 		return append([]Call{{Verb: RequestStop}}, r.killCalls(force)...)
-	case force && r.Allowed.Stop && !m.IsHeld() && m.StorageOperation() == "":
+	case canForceStop && !m.IsHeld() && m.StorageOperation() == "":
 		return []Call{{Verb: Stop, Force: true}} // virt-api may set Halted where the service may not
 	default:
 		return r.killAloneCalls(force)
@@ -112,7 +124,9 @@ func (r resetPlanner) stopCallsWithoutHalt(force bool) []Call {
 // killAloneCalls deletes the pod of a VMI that then fails and is not replaced. It returns nil for any other VMI.
 func (r resetPlanner) killAloneCalls(force bool) []Call {
 	m := r.m
-	staysOff := m.VM.RunStrategy == model.Manual && !m.IsHeld() || m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
+	isManualByChoice := m.VM.RunStrategy == model.Manual && !m.IsHeld()
+	keepsFailedVMI := m.VM.RunStrategy == model.Once && m.VMI != nil && m.VMI.Deleted.IsZero()
+	staysOff := isManualByChoice || keepsFailedVMI
 	if !staysOff || !r.canKill(force) {
 		return nil
 	}
@@ -121,8 +135,11 @@ func (r resetPlanner) killAloneCalls(force bool) []Call {
 
 // canKill reports whether deleting the pod ends the guest. A VMI that is not Running yet may get its pod only later.
 func (r resetPlanner) canKill(force bool) bool {
+	if !force || !r.Allowed.DeletePods {
+		return false
+	}
 	vmi := r.m.VMI
-	return force && r.Allowed.DeletePods && vmi != nil && (vmi.Phase == model.PhaseRunning || vmi.HasLiveLauncher())
+	return vmi != nil && (vmi.Phase == model.PhaseRunning || vmi.HasLiveLauncher())
 }
 
 // haltCalls sets the run strategy to Halted and saves the user's.
@@ -147,7 +164,8 @@ func savedStrategy(m *model.Machine) model.RunStrategy {
 
 // canForce reports whether the VMI's shutdown can be shortened.
 func (r resetPlanner) canForce() bool {
-	return r.m.IsActive() && r.m.HasGracePeriod() && (r.Allowed.Stop || r.Allowed.DeletePods)
+	isAllowed := r.Allowed.Stop || r.Allowed.DeletePods
+	return isAllowed && r.m.IsActive() && r.m.HasGracePeriod()
 }
 
 // forceCalls kills a VMI that is stopping, or that the preceding calls stop.
