@@ -76,7 +76,7 @@ func TestSystemReportsWhatTheFirmwareHasDoneWithTheImage(t *testing.T) {
 
 			f.eject(t, "node-0")
 			f.waitForNode0(t, func(m *model.Machine) bool {
-				return !m.TriesImage() || !m.VMI.Hardware.Drive(redfish.MediaCd).Hotpluggable
+				return m.Installation().Target != model.InstallerImage || !m.VMI.Hardware.Drive(redfish.MediaCd).Hotpluggable
 			})
 			require.False(t, hasRisk(f.node0(t).Describe(), risk.InstallerInterrupted))
 

@@ -115,7 +115,7 @@ func TestInterruptedInstallationBootsItsImageAgain(t *testing.T) {
 				f.waitForNextGuest(t, installer.VMI.UID)
 				f.waitForBoots(t, "cd cd")
 				// The first successor may have been created before the server had reacted.
-				require.True(t, f.restartGuest(t).IsInstallerVMI())
+				require.Equal(t, model.InstallationRunning, f.restartGuest(t).Installation().Phase)
 				f.waitForBoots(t, "cd cd cd")
 			})
 		}

@@ -338,7 +338,9 @@ func TestSecondAttemptOfABIOSVMWithAPreferenceIsLogged(t *testing.T) {
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 	b.waitForNode0(t, func(m *model.Machine) bool { return !m.NeedsExpansion() })
 	b.reset(t, redfish.ResetOn)
-	first := b.waitForNode0(t, func(m *model.Machine) bool { return hasRun(m) && m.IsInstallerVMI() && !m.IsOverrideConsumed() })
+	first := b.waitForNode0(t, func(m *model.Machine) bool {
+		return hasRun(m) && m.Installation().Target != model.NoInstaller && !m.IsOverrideConsumed()
+	})
 	require.True(t, first.VMI.Hardware.BIOSSerial)
 
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))

@@ -22,7 +22,9 @@ import (
 
 func TestFallingBackOnTheDiskIsRecordedWithAndWithoutRebootPolicy(t *testing.T) {
 	t.Parallel()
-	hasBootedDisk := func(m *model.Machine) bool { return m.IsInstallerVMI() && m.InstallerBoot().Disk }
+	hasBootedDisk := func(m *model.Machine) bool {
+		return m.Installation().Target != model.NoInstaller && m.InstallerBoot().Disk
+	}
 	for policy, release := range map[string]string{"with rebootPolicy": "", "without": "1.7"} {
 		for firmware, patch := range map[string]string{"UEFI": `{}`, "BIOS": toBIOS} {
 			t.Run(policy+", "+firmware, func(t *testing.T) {
@@ -36,7 +38,7 @@ func TestFallingBackOnTheDiskIsRecordedWithAndWithoutRebootPolicy(t *testing.T) 
 
 				f.images.serveBytes("/data.iso", iso.Image("GUEST-CONTENT data"))
 				f.requireOutcome(t, f.boot(t, "/data.iso", redfish.ResetForceRestart), redfish.TaskCompleted, "")
-				m := f.waitForNode0(t, func(m *model.Machine) bool { return m.HasPassedOverImage() && hasBootedDisk(m) })
+				m := f.waitForNode0(t, func(m *model.Machine) bool { return hasPassedOverImage(m) && hasBootedDisk(m) })
 				require.NotEqual(t, record.MemberInstalling, m.MemberPhase())
 				require.Equal(t, release != "", m.ShouldFollowLog(), "only a reboot is left to see")
 			})
@@ -58,7 +60,7 @@ func TestImageThatIsPassedOverLeadsToTheDiskAndNotToAnOldInstaller(t *testing.T)
 				guest.KeyContentOf+"old", order))
 			f.images.serveBytes("/data.iso", iso.Image("GUEST-CONTENT data"))
 			f.requireOutcome(t, f.boot(t, "/data.iso", redfish.ResetOn), redfish.TaskCompleted, "")
-			m := f.waitForNode0(t, (*model.Machine).HasPassedOverImage)
+			m := f.waitForNode0(t, hasPassedOverImage)
 			require.Equal(t, "root", m.VMI.Hardware.BootSequence()[1].ID)
 			f.waitForBoots(t, "root")
 			require.NotContains(t, f.boots(t), "old")
@@ -93,4 +95,8 @@ func TestRetainedVolumeThatIsAppliedWithItsVMMayHoldData(t *testing.T) {
 		poll.Until(t, func() bool { return b.store.IsPVCBound(m.Sibling(name + "-root")) }, testwait.Timeout, 5*time.Millisecond)
 		require.Equal(t, want, hasRisk(b.systemNamed(t, name).Describe(), risk.DataOverwritten), name)
 	}
+}
+
+func hasPassedOverImage(m *model.Machine) bool {
+	return m.Installation().Image() == record.ImagePassedOver
 }

@@ -234,7 +234,7 @@ func TestHoldLastsUntilAnImportHasFinished(t *testing.T) {
 	b.insert(t, "node-0", images.URL+"/slow.iso")
 	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 
-	m := b.waitForNode0(t, func(m *model.Machine) bool { return !m.IsInstallerBootOver() })
+	m := b.waitForNode0(t, func(m *model.Machine) bool { return m.InstallerBoot().VMI == "" })
 	in := b.lifeCycleInput(t.Context(), m)
 	in.Now = in.Now.Add(time.Hour)
 	require.Empty(t, plan.Again(plan.InstallerEndRule, m, in).Calls)

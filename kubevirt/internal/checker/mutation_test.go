@@ -168,7 +168,7 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 		"only the guest of a one-time boot is held": {
 			func(original planner) planner {
 				return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
-					if j.action == nil || !j.action.selectsDisk || m.MayRunInstaller(w.now) {
+					if j.action == nil || !j.action.selectsDisk || m.Installation().MayRunInstaller(w.now) {
 						return original(w, j, m)
 					}
 					patch, err := plan.Configure(m, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd), w.setup.caps)

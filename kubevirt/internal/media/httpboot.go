@@ -19,7 +19,7 @@ import (
 func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change, check *BootCheck) (*model.Medium, error) {
 	current := m.Medium(redfish.MediaCd)
 	if d := change.EnableDevice; d != nil && *d == model.VirtualCD && current != nil {
-		enabled := *m.CurrentCD()
+		enabled := *m.Installation().CD
 		enabled.Once = false
 		return &enabled, nil
 	}

@@ -27,10 +27,17 @@ func (m *Machine) IsOverrideConsumed() bool {
 		return true
 	case m.VMI == nil:
 		return m.ranUnobserved()
-	case m.VMI.UID == b.VMI, m.VMI.ResourceVersion <= b.Since && b.Since < m.VM.ResourceVersion:
+	}
+	predatesOverride := m.VMI.ResourceVersion <= b.Since && b.Since < m.VM.ResourceVersion
+	if m.VMI.UID == b.VMI || predatesOverride {
 		return false
 	}
 	return m.VMI.HasRun() && b.IsAppliedTo(&m.VMI.Hardware)
+}
+
+// IsCDOverrideConsumed is [Machine.IsOverrideConsumed] for an override that selects the virtual CD.
+func (m *Machine) IsCDOverrideConsumed() bool {
+	return m.IsOverrideConsumed() && m.Boot.BootsVirtualCD()
 }
 
 // ranUnobserved reports whether a VMI consumed the override and was deleted while no replica was watching. That is so
@@ -39,10 +46,14 @@ func (m *Machine) IsOverrideConsumed() bool {
 // next, and Halted changes the spec.
 func (m *Machine) ranUnobserved() bool {
 	b, vm := m.Boot, m.VM
-	if vm.RunStrategy != RerunOnFailure || vm.StatusStrategy != RerunOnFailure || vm.HasVMI || len(vm.Requests) > 0 || vm.OptionalFields().StartFailures > 0 {
+	rerunsOnFailure := vm.RunStrategy == RerunOnFailure && vm.StatusStrategy == RerunOnFailure
+	isAtRest := !vm.HasVMI && len(vm.Requests) == 0
+	if !rerunsOnFailure || !isAtRest || vm.OptionalFields().StartFailures > 0 {
 		return false
 	}
-	return b.Generation > 0 && vm.ObservedGeneration > b.Generation && vm.ObservedGeneration == vm.Generation && b.IsAppliedTo(&vm.Template)
+	hadVMISince := b.Generation > 0 && vm.ObservedGeneration > b.Generation
+	hadCurrentSpec := vm.ObservedGeneration == vm.Generation
+	return hadVMISince && hadCurrentSpec && b.IsAppliedTo(&vm.Template)
 }
 
 // HasRun reports whether the VMI has reached Running.
@@ -64,7 +75,7 @@ func (m *Machine) OwnsTerminate() bool {
 
 // BootDevices returns the devices that the VM can boot from.
 func (m *Machine) BootDevices() BootDevices {
-	cd := m.CurrentCD()
+	cd := m.currentCD()
 	withCD := m.Drive(redfish.MediaCd) != nil || cd.Is(MediaReady) && !cd.IsAdopted()
 	devices := ListBootDevices(&m.VM.Template, m.Override(), withCD)
 	return devices.WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{}))).WithSpentCD(cd.IsSpent())

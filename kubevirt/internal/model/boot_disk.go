@@ -11,22 +11,20 @@ import (
 // override. Firmware skips the disk until the installer has written to it.
 func (m *Machine) ShouldBootAfterDisk(b *BootState, caps Capabilities, efi bool) bool {
 	first := m.BootDevices().ForTarget(redfish.BootHdd)
-	if !b.IsArmed() || !b.BootsInstallerOnce() || m.WantsTerminate(b, caps) || len(first) == 0 {
+	isOneTimeBoot := b.IsArmed() && b.BootsInstallerOnce()
+	if !isOneTimeBoot || m.WantsTerminate(b, caps) || len(first) == 0 {
 		return false
 	}
 	// UEFI skips any disk that does not boot, but SeaBIOS hangs on a partition table without boot code. The guess skips
 	// the installer if the disk does boot, so it is the last resort.
 	mayGuess := efi && !caps.RebootPolicy && !m.CanLogBoots(caps)
-	return m.VM.DiskFirst || slices.ContainsFunc(m.VM.Template.Disks, func(d Disk) bool {
-		switch {
-		case d.Name != first[0].Name:
-			return false
-		case d.VolumeKind == "emptyDisk": // each VMI gets a new one
-			return true
-		default:
-			return !m.HasStarted() && !m.inheritsDisks() && (d.content == contentBlank || d.content == contentUnknown && mayGuess)
-		}
-	})
+	d := m.VM.Template.Disk(first[0].Name)
+	if m.VM.DiskFirst || d.VolumeKind == "emptyDisk" { // each VMI gets a new emptyDisk
+		return true
+	}
+	isUnused := !m.HasStarted() && !m.inheritsDisks()
+	beganBlank := d.content == contentBlank || d.content == contentUnknown && mayGuess
+	return isUnused && beganBlank
 }
 
 // MaybeBootableDisk names the disk that [BootState.AfterDisk] puts first, unless it does so because the disk is known to be

@@ -2,11 +2,8 @@ package model
 
 import (
 	"slices"
-	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -26,30 +23,6 @@ func (m *Machine) NextFirmware() iso.Firmware {
 	default:
 		return iso.BIOS
 	}
-}
-
-// TriesImage reports whether the active VMI has a one-time boot in which the virtual CD has an image, and is the first CD
-// that the firmware tries. The log does not say which drive is which.
-func (m *Machine) TriesImage() bool {
-	if !m.IsInstallerVMI() || m.VMI.Hardware.Drive(redfish.MediaCd).volume() == "" {
-		return false
-	}
-	return m.VMI.Hardware.firmwareSequence().OneTimeTarget().Name == DiskNames[redfish.MediaCd]
-}
-
-// HasPassedOverImage reports whether the firmware of the active VMI has failed to boot the image, which may have been
-// ejected since.
-func (m *Machine) HasPassedOverImage() bool {
-	return m.IsInstallerVMI() && m.InstallerBoot().Image == record.ImagePassedOver
-}
-
-// retryWindow is how long a guest that the firmware has booted instead of an image counts as part of that attempt.
-const retryWindow = time.Hour
-
-// RunsOnlyFailedAttempt reports whether the VMI is what is left of a boot of an image that has just failed, so that
-// another attempt interrupts nothing.
-func (m *Machine) RunsOnlyFailedAttempt(now time.Time) bool {
-	return m.HasPassedOverImage() && (m.HasBootedNothing() || now.Sub(m.VMI.RunningSince) < retryWindow)
 }
 
 // BootedBlankDisks reports whether KubeVirt.BootImage has started the active VMI, and the disks were blank until then.
@@ -86,29 +59,4 @@ func (h *Hardware) Disk(name string) *Disk {
 		return &h.Disks[i]
 	}
 	return nil
-}
-
-// MayNeedImage reports whether the guest may be running, or is about to run, an installer from the virtual CD.
-func (m *Machine) MayNeedImage(now time.Time) bool {
-	isOn := m.IsActive() || m.Intent().Power != record.Off
-	if !isOn || !m.Medium(redfish.MediaCd).IsInserted() {
-		return false
-	}
-	armed := m.NextBoot().ArmedInstaller
-	isSelected := armed != nil && armed.Kind == redfish.BootCd
-	if isSelected && !m.HasRunningGuest() {
-		return true
-	}
-	if !m.IsActive() || m.HasPassedOverImage() || m.Guest() == bootorder.GuestOnDisk {
-		return false
-	}
-	switch phase := m.MemberPhase(); {
-	case m.currentReport() == nil:
-	case phase == record.MemberHealthy:
-		return false
-	case phase == record.MemberInstalling, phase == record.MemberStalled:
-		return true // for as long as that lasts: if the log shows nothing, the controller takes an eject for the end
-	}
-	hasBootedSelected := isSelected && m.Guest() == bootorder.GuestInstaller // as under Continuous
-	return m.MayRunInstaller(now) || hasBootedSelected
 }

@@ -19,7 +19,8 @@ const (
 
 // isConsoleReadable reports whether the service can read what a guest with this spec writes to its serial console.
 func (h *Hardware) isConsoleReadable(caps Capabilities) bool {
-	return caps.ReadLogs && (h.consoleLog == consoleLogOn || h.consoleLog == consoleLogDefault && caps.ConsoleLog)
+	isLogged := h.consoleLog == consoleLogOn || h.consoleLog == consoleLogDefault && caps.ConsoleLog
+	return isLogged && caps.ReadLogs
 }
 
 // LogObstacles returns a sentence for each setting that keeps the service from reading the boots of a guest with this
@@ -68,29 +69,32 @@ func (b *BootState) NeedsBootLog() bool { return b.IsArmed() && b.BootsInstaller
 // ShouldFollowLog reports whether the active VMI has a log that can still tell anything of use. Another replica's record
 // can arrive before the watch shows that the VMI runs.
 func (m *Machine) ShouldFollowLog() bool {
-	return m.hasBootLog() && m.VMI.HasRun() && !m.IsStopping() && m.VM.Deleted.IsZero()
+	if !m.hasBootLog() {
+		return false
+	}
+	isEnding := m.IsStopping() || !m.VM.Deleted.IsZero()
+	return m.VMI.HasRun() && !isEnding
 }
 
 func (m *Machine) hasBootLog() bool {
-	hasSpentImage := m.CanFallThroughToSpentImage()
-	mayBootInstaller := m.IsInstallerVMI() || hasSpentImage
+	i := m.Installation()
+	mayBootInstaller := i.Target != NoInstaller || i.MustNotBootImage()
 	if !mayBootInstaller || !m.LegacySince.IsZero() { // the legacy implementation may still manage the VM
 		return false
 	}
 	if h := &m.VMI.Hardware; h.consoleLog == consoleLogOff || !h.AnnouncesBoots() {
 		return false
 	}
-	installation := m.InstallerBoot()
-	if hasSpentImage || !installation.Disk || m.WatchesReboots() {
+	if i.MustNotBootImage() || !i.Record.Disk || m.watchesReboots() {
 		return true
 	}
 	// The disk's boot can be recorded just before what it means for the image.
-	awaitsImage := installation.Image == "" && m.TriesImage() && m.VMI.Hardware.TriesInstallerFirst()
-	return awaitsImage || installation.BlankAt > 0
+	awaitsImage := i.Record.Image == "" && i.Target == InstallerImage && m.VMI.Hardware.TriesInstallerFirst()
+	return awaitsImage || i.Record.BlankAt > 0
 }
 
-// WatchesReboots reports whether only the log can tell of the installer's reboot.
-func (m *Machine) WatchesReboots() bool {
+// watchesReboots reports whether only the log can tell of the installer's reboot.
+func (m *Machine) watchesReboots() bool {
 	h := &m.VMI.Hardware
 	// Once a disk that comes first has booted, every reboot does the same.
 	return h.RebootPolicy != RebootPolicyTerminate && (h.TriesInstallerFirst() || !m.InstallerBoot().Disk)
@@ -103,7 +107,7 @@ func (m *Machine) CanReadLog(caps Capabilities) bool {
 
 // IsLogFollowed reports whether the service reads that log for the installer's reboot.
 func (m *Machine) IsLogFollowed(caps Capabilities) bool {
-	return m.CanReadLog(caps) && m.WatchesReboots()
+	return m.CanReadLog(caps) && m.watchesReboots()
 }
 
 // TriesInstallerFirst reports whether the firmware tries a CD or the network before any disk. An empty drive counts,
@@ -116,7 +120,7 @@ func (h *Hardware) TriesInstallerFirst() bool {
 // MustRestartAtReboot reports whether the active VMI would boot its installer again although a physical server would
 // not. A new one-time override needs a new VMI too, since only that consumes it.
 func (m *Machine) MustRestartAtReboot() bool {
-	if !m.WatchesReboots() || !m.VMI.Hardware.TriesInstallerFirst() {
+	if !m.watchesReboots() || !m.VMI.Hardware.TriesInstallerFirst() {
 		return false
 	}
 	next := m.BootDevices().sequence(m.Override())

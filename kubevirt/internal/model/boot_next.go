@@ -19,7 +19,7 @@ type NextBoot struct {
 // NextBoot counts an image that is still importing, because the start waits for it.
 func (m *Machine) NextBoot() NextBoot {
 	var next NextBoot
-	if cd := m.CurrentCD(); cd.IsInserted() && !cd.IsAdopted() {
+	if cd := m.currentCD(); cd.IsInserted() && !cd.IsAdopted() {
 		next = m.devicesWithImage().WithSpentCD(cd.IsSpent()).nextBoot(m.Override())
 	} else {
 		next = m.BootDevices().nextBoot(m.Override())

@@ -108,7 +108,8 @@ func (d *Disk) bootDevice(index int, r OrderChange) *BootDevice {
 	if d.implicit {
 		b.Index = -1
 	}
-	b.Implicit = d.implicit || r.Added && r.Applied == d.BootOrder && d.bare // otherwise the user has edited the entry
+	isOurEntry := r.Added && r.Applied == d.BootOrder && d.bare // otherwise the user has edited it
+	b.Implicit = d.implicit || isOurEntry
 	b.MemoryDump = d.VolumeKind == volumeMemoryDump
 	b.medium = d.medium()
 	return b

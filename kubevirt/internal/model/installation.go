@@ -1,7 +1,7 @@
 package model
 
 import (
-	"cmp"
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
@@ -9,92 +9,171 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// InstallerBoot returns the record of the last VMI that has consumed a one-time boot from a CD or the network, or has
-// continued its installation, whether or not the record is stored yet.
-func (m *Machine) InstallerBoot() record.Installation {
-	installation := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
-	if installation.Version > record.InstallationVersion || !m.IsActive() && m.memberReport() == nil {
-		return installation
-	}
-	if uid := m.unrecordedInstaller(installation); uid != "" {
-		installation = record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: uid, Again: installation.BelongsTo(m.VM.UID)}
-	} else if m.continuesInstallation() && !installation.Describes(m.VMI.UID) {
-		installation = m.ContinuedInstallation()
-	}
-	if m.VMI != nil && installation.Describes(m.VMI.UID) && installation.Since.IsZero() { // it is new, or from an earlier release
-		installation.VM = m.VM.UID
-		installation.Since = cmp.Or(m.VMI.RunningSince, m.VMI.Created).UTC()
-	}
-	if installation.BelongsTo(m.VM.UID) && installation.End == "" {
-		installation.End = m.installerEnd(installation.VMI)
-	}
-	return installation
+// Installation says how far the installation from the virtual CD is, and what the active VMI has to do with an installer.
+// It includes what has happened since the VM's annotations were written. It is computed on demand, because a copy in each
+// cached machine would take too much memory.
+type Installation struct {
+	Phase InstallationPhase
+	// CD is the medium of the virtual CD as it should be stored. It is the stored one, possibly nil, if that is up to date.
+	CD *Medium
+	// Record is [Machine.InstallerBoot].
+	Record record.Installation
+	// Target is what the active VMI was started to boot. Unless that is NoInstaller, Record is about this VMI.
+	Target InstallerTarget
+	// IsImageBehindDisk is true if the active VMI falls through to an image that must not run again after its
+	// installation. A VMI keeps its boot order for life, so this can outlast the installation.
+	IsImageBehindDisk bool
 }
 
-// ContinuedInstallation returns a new record for the active VMI, which has no one-time boot of its own.
-func (m *Machine) ContinuedInstallation() record.Installation {
-	return record.Installation{Version: record.InstallationVersion, VM: m.VM.UID, VMI: m.VMI.UID, Again: true, Continued: true}
+// InstallationPhase is how far the installation from an image is. It can outlast any number of VMIs. Until it has finished,
+// the image stays behind the disk in the boot order, and boots again after an eviction, a crash or a power cut.
+type InstallationPhase uint8
+
+const (
+	// NoInstallation means that the drive is empty, or that no installation from its image has begun.
+	NoInstallation InstallationPhase = iota
+	// InstallationAwaited has yet to get its first guest.
+	InstallationAwaited
+	// InstallationRunning has an active VMI.
+	InstallationRunning
+	// InstallationInterrupted has lost its VMI, and the next one continues it.
+	InstallationInterrupted
+	// InstallationFinished leaves the image inserted, but out of the boot order.
+	InstallationFinished
+)
+
+// InstallerTarget is what a VMI was started to boot, with a one-time boot or to continue an installation.
+type InstallerTarget uint8
+
+const (
+	// NoInstaller is an ordinary VMI, or none.
+	NoInstaller InstallerTarget = iota
+	// InstallerImage is the image in the virtual CD, if that is the first CD that the firmware tries. The log does not say
+	// which drive is which.
+	InstallerImage
+	// InstallerOther is the network, another drive, or an image that has been ejected since.
+	InstallerOther
+)
+
+// RetryWindow is how long a guest that the firmware has booted instead of an image counts as part of that attempt.
+const RetryWindow = time.Hour
+
+// Installation returns the zero value if the VM does not exist. m may be nil.
+func (m *Machine) Installation() Installation {
+	if !m.HasVM() {
+		return Installation{}
+	}
+	i := Installation{CD: m.currentCD()}
+	i.Record = m.installerBoot(i.CD)
+	i.Target = m.installerTarget(i.Record)
+	i.Phase = m.installationPhase(i.CD, i.Target)
+	i.IsImageBehindDisk = m.isImageBehindDisk()
+	return i
 }
 
-// unrecordedInstaller returns the UID of a VMI that has consumed a one-time boot and is not the stored one, or "".
-func (m *Machine) unrecordedInstaller(stored record.Installation) string {
-	consumed := m.IsOverrideConsumed() && m.Boot.BootsInstallerOnce()
-	if m.VMI == nil {
-		isStored := stored.BelongsTo(m.VM.UID) && stored.End == "" // a follower of the log was quicker
-		if consumed && !isStored {
-			return deletedVMI
-		}
+// Image returns what the firmware of the active VMI has done with the image, which may have been ejected since.
+func (i Installation) Image() record.ImageBoot {
+	if i.Target == NoInstaller {
 		return ""
 	}
-	// A VMI that was created from a restored spec has the override, although the VM's annotation does not.
-	restored := m.IsActive() && m.VMI.Hardware.installerOnce && m.VMI.HasRun()
-	if (consumed || restored) && !stored.Describes(m.VMI.UID) {
-		return m.VMI.UID
+	return i.Record.Image
+}
+
+// MayRunInstaller reports whether the active VMI may still be running its installer.
+func (i Installation) MayRunInstaller(now time.Time) bool {
+	return i.Target != NoInstaller && i.Record.MayRunInstaller(i.Record.VMI, now)
+}
+
+// MustNotBootImage reports whether the active VMI can still reach an image that has left the boot order. The service
+// follows the log of such a VMI, and replaces it if the firmware starts the image.
+func (i Installation) MustNotBootImage() bool { return i.IsImageBehindDisk && i.CD.IsSpent() }
+
+// IsSpent reports whether the firmware may try the image only if a client selects it. m may be nil.
+func (m *Medium) IsSpent() bool { return m != nil && m.Once && !m.Installing }
+
+func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
+	if !m.IsActive() || !r.Describes(m.VMI.UID) {
+		return NoInstaller
+	}
+	h := &m.VMI.Hardware
+	hasImage := h.Drive(redfish.MediaCd).volume() != ""
+	if hasImage && h.firmwareSequence().OneTimeTarget().Name == VirtualCD.ID {
+		return InstallerImage
+	}
+	return InstallerOther
+}
+
+func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) InstallationPhase {
+	switch {
+	case cd.IsInserted() && cd.IsSpent():
+		return InstallationFinished
+	case cd == nil || !cd.Installing:
+		return NoInstallation
+	case m.awaitsImageGuest():
+		return InstallationAwaited
+	case target != NoInstaller:
+		return InstallationRunning
+	default:
+		return InstallationInterrupted
+	}
+}
+
+// isImageBehindDisk requires the image to be the first CD, because the log does not say which drive is which.
+func (m *Machine) isImageBehindDisk() bool {
+	cd := m.Medium(redfish.MediaCd)
+	if !cd.IsInserted() || !cd.Once || !m.IsActive() {
+		return false
+	}
+	if b := m.Override(); b.BootsVirtualCD() || b.CDPosition != nil { // a client has selected it
+		return false
+	}
+	sequence := m.VMI.Hardware.firmwareSequence()
+	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool { return d.Kind == bootorder.CD && d.CanBoot() })
+	return i > 0 && sequence[i].Name == VirtualCD.ID
+}
+
+// currentCD is [Installation.CD] alone, for the boot order, which is needed far more often than the rest.
+func (m *Machine) currentCD() *Medium {
+	cd := m.Medium(redfish.MediaCd)
+	if !cd.Is(MediaReady) || cd.IsAdopted() || cd.IsNewerFormat() {
+		return cd
+	}
+	// An installation is left out if its end would change nothing. That of a member always matters, because the controller
+	// must not take its live ISO for the installed system.
+	isTracked := cd.Once || m.memberReport() != nil
+	hasBegun := cd.Installing || isTracked && m.IsCDOverrideConsumed()
+	isInstalling := hasBegun && !m.hasInstallerFinished()
+	if isInstalling == cd.Installing {
+		return cd
+	}
+	next := *cd
+	next.Installing = isInstalling
+	return &next
+}
+
+// hasInstallerFinished reports whether the last installer has rebooted or powered off by itself, or its VMI runs the disk.
+func (m *Machine) hasInstallerFinished() bool {
+	if m.awaitsImageGuest() { // all evidence is about earlier guests
+		return false
+	}
+	last := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
+	if uid := m.unrecordedInstaller(last); uid != "" {
+		last = record.Installation{VMI: uid}
+	}
+	hasBootedDisk := last.Disk || last.Describes(m.healthyMemberVMI())
+	hasEndedItself := last.Rebooted || last.Describes(m.exitedUID)
+	return hasBootedDisk || hasEndedItself
+}
+
+// awaitsImageGuest reports whether KubeVirt.BootImage has inserted its image, and no guest has started with it yet.
+func (m *Machine) awaitsImageGuest() bool {
+	return m.BootAction().IsApplied() && !m.IsCDOverrideConsumed()
+}
+
+// healthyMemberVMI returns the UID of the VMI that the controller has found to run the installed system, or "".
+func (m *Machine) healthyMemberVMI() string {
+	if report := m.memberReport(); report != nil && report.Phase == record.MemberHealthy {
+		return report.VMI
 	}
 	return ""
-}
-
-// installerEnd returns what has followed the VMI with that UID, or "" if that is still open.
-func (m *Machine) installerEnd(uid string) record.InstallerEnd {
-	if m.VMI != nil && m.VMI.UID != uid && m.VMI.HasRun() {
-		return record.InstallerRestarted
-	}
-	if m.HasCrashed() && m.VMI.UID == uid {
-		return record.InstallerStopped
-	}
-	if m.IsActive() || m.Intent().Power != record.Off {
-		return ""
-	}
-	return record.InstallerStopped
-}
-
-// IsInstallerVMI reports whether the active VMI is the one of [Machine.InstallerBoot].
-func (m *Machine) IsInstallerVMI() bool {
-	return m.HasVM() && m.IsActive() && m.InstallerBoot().Describes(m.VMI.UID)
-}
-
-// Guest returns what the active VMI has booted.
-func (m *Machine) Guest() bootorder.Guest {
-	sequence := m.VMI.Hardware.firmwareSequence()
-	if cd := m.Medium(redfish.MediaCd); cd != nil && cd.EjectedFrom == m.VMI.UID { // a live system survives that
-		for i := range sequence {
-			if sequence[i].Name == VirtualCD.ID {
-				sequence[i].Medium = bootorder.AnyContent
-			}
-		}
-	}
-	return sequence.Guest(m.VMI.UID, m.InstallerBoot())
-}
-
-// MayRunInstaller reports whether the active VMI may still be running the installer of its one-time boot.
-func (m *Machine) MayRunInstaller(now time.Time) bool {
-	return m.IsActive() && m.InstallerBoot().MayRunInstaller(m.VMI.UID, now)
-}
-
-// IsInstallerBootOver reports whether the service should remove the stored record now. That of a member outlives its VMI,
-// because the controller may have missed the VMI. So does the evidence that the disks are still blank.
-func (m *Machine) IsInstallerBootOver() bool {
-	installation := m.InstallerBoot()
-	isForController := m.memberReport() != nil && installation.BelongsTo(m.VM.UID)
-	return installation.VMI != "" && !m.IsInstallerVMI() && !isForController && !m.HasBootedNothing()
 }

@@ -44,6 +44,11 @@ func (m *Machine) ExpectsDrive(device redfish.MediaID) bool {
 	return m.Medium(device) != nil || device == redfish.MediaCd && m.VM.Labels[markers.ManagedBy] == markers.Product
 }
 
+// hasOwnDrive reports whether the template has the device's drive, and this product has put it there.
+func (m *Machine) hasOwnDrive(device redfish.MediaID) bool {
+	return m.ExpectsDrive(device) && m.Drive(device) != nil
+}
+
 // Drive returns the device's drive in the template, or nil.
 func (m *Machine) Drive(device redfish.MediaID) *Drive { return m.VM.Template.Drive(device) }
 
@@ -78,7 +83,7 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 		medium, volume := m.Medium(device), m.DesiredVolume(device)
 		drive := DesiredDrive{Device: device, Volume: volume}
 		if device == redfish.MediaCd && medium != nil {
-			current := m.CurrentCD()
+			current := m.currentCD()
 			drive.Installing = current.Installing
 			drive.Spent = current.IsSpent()
 		}
@@ -88,7 +93,7 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 		case volume != "":
 			drive.Hotpluggable = medium.Hotpluggable && caps.EmptyTray
 			list = append(list, drive)
-		case device == redfish.MediaCd && m.ExpectsDrive(device) && m.Drive(device) != nil && caps.EmptyTray:
+		case device == redfish.MediaCd && caps.EmptyTray && m.hasOwnDrive(device):
 			list = append(list, drive)
 		}
 	}

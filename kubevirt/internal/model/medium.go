@@ -38,7 +38,7 @@ type Medium struct {
 	HTTPBoot bool `json:"httpBoot,omitempty"`
 	// Once is true for the image of KubeVirt.BootImage, which leaves the boot order when its installation has ended.
 	Once bool `json:"once,omitempty"`
-	// Installing is true until then; see [Machine.CurrentCD]. The controller reads it with [record.IsInstalling].
+	// Installing is true until then; see [Installation]. The controller reads it with [record.IsInstalling].
 	Installing bool `json:"installing,omitempty"`
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
@@ -101,8 +101,11 @@ func ParseMedium(text string) *Medium {
 		return nil
 	}
 	var medium Medium
-	if record.Decode(text, &medium) != nil || medium.Version < 1 || !record.ValidTaskID.MatchString(medium.ID) ||
-		medium.Insertion < 0 || medium.Insertion > maxInsertion || medium.Size < 0 {
+	if record.Decode(text, &medium) != nil || medium.Version < 1 {
+		return nil
+	}
+	isInRange := medium.Insertion >= 0 && medium.Insertion <= maxInsertion && medium.Size >= 0
+	if !isInRange || !record.ValidTaskID.MatchString(medium.ID) {
 		return nil
 	}
 	if medium.LegacyPVC != "" && !isObjectName(medium.LegacyPVC) {

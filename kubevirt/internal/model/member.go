@@ -24,6 +24,9 @@ func (m *Machine) memberReport() *record.MemberReport {
 	return m.VM.Optional.Member
 }
 
+// HasMemberReport reports whether the controller has reported on this VM.
+func (m *Machine) HasMemberReport() bool { return m.memberReport() != nil }
+
 // currentReport is memberReport, but also nil if a VMI has come or gone since it was written.
 func (m *Machine) currentReport() *record.MemberReport {
 	var active string
@@ -71,7 +74,7 @@ func (m *Machine) phaseWithoutVMI() record.MemberPhase {
 // unreportedPhase is the phase of a running guest that the controller has not judged.
 func (m *Machine) unreportedPhase() record.MemberPhase {
 	switch {
-	case m.IsInstallerVMI() && m.Guest() == bootorder.GuestInstaller: // the boot order alone must not end reset protection
+	case m.Installation().Target != NoInstaller && m.Guest() == bootorder.GuestInstaller: // the boot order alone must not end reset protection
 		return record.MemberInstalling
 	case m.IsReady() && m.VM.OptionalFields().Member != nil: // where there is a controller, readiness alone is not health
 		return record.MemberUnknown
@@ -84,6 +87,15 @@ func (m *Machine) unreportedPhase() record.MemberPhase {
 	default:
 		return record.MemberStarting
 	}
+}
+
+// ReportedPhase is [Machine.MemberPhase] if the controller has reported on the present VMI, or on its absence. Otherwise it
+// returns "".
+func (m *Machine) ReportedPhase() record.MemberPhase {
+	if m.currentReport() == nil {
+		return ""
+	}
+	return m.MemberPhase()
 }
 
 // confirmPhase keeps a phase that counts towards quorum only while the VMI agrees, since the controller may be down.

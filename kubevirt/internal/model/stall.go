@@ -38,7 +38,7 @@ func (m *Machine) DeadlinesPassed(now time.Time) (n uint64) {
 	count(powerCutRetention, m.powerCut.time())
 	count(0, m.terminationDeadline(), m.installDeadline())
 	if m.VMI != nil && m.VM != nil && m.VM.Annotations.InstallerBoot != "" {
-		count(retryWindow, m.VMI.RunningSince)
+		count(RetryWindow, m.VMI.RunningSince)
 		count(record.MaxInstallerRun, m.VMI.RunningSince)
 	}
 	if m.Media == nil {

@@ -57,7 +57,7 @@ func unbootedImage(reason string) Log {
 // applyBootAction attaches the medium, arms the override, halts the VM and stores its start, all in the first call.
 // There is thus no moment at which a guest that is meant to keep running would boot the image after a crash.
 func applyBootAction(m *model.Machine, action model.BootAction, medium model.Medium, in Input) []Call {
-	old := m.CurrentCD()
+	old := m.Installation().CD
 	medium.Verify = old.VerifySetting()
 	medium.LegacyPVC = old.LegacyPVCName()
 	medium.Once = m.BootsImageOnce()

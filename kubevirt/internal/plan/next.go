@@ -52,7 +52,7 @@ var rules = []rule{
 func HasWork(m *model.Machine) bool {
 	a := &m.VM.Annotations
 	hasPowerRecord := m.PendingStart.IsWaiting() || m.HasStaleStrategy() || a.Hold != ""
-	hasInstaller := a.InstallerBoot != "" || m.IsInstallerVMI()
+	hasInstaller := a.InstallerBoot != "" || m.Installation().Target != model.NoInstaller
 	hasDeviceState := m.HasBootOrMedia() || m.StatePVC != nil
 	hasOwnState := hasPowerRecord || hasInstaller || hasDeviceState
 	return hasOwnState || !m.LegacySince.IsZero()

@@ -10,11 +10,12 @@ import (
 // BootHistory returns the history with which a replica starts to read the log of the installer's VMI. After a live
 // migration or a log rotation, only the record has the earlier boots.
 func BootHistory(m *model.Machine) bootlog.History {
-	installation := m.InstallerBoot()
-	if !m.IsInstallerVMI() || installation.LastBoot().IsZero() {
+	installation := m.Installation()
+	last := installation.Record.LastBoot()
+	if installation.Target == model.NoInstaller || last.IsZero() {
 		return bootlog.History{}
 	}
-	return bootlog.Resume(installation.LastBoot(), !installation.Repeated.IsZero())
+	return bootlog.Resume(last, !installation.Record.Repeated.IsZero())
 }
 
 // RecordBoot returns the patch that stores what a boot in the log of the installer's VMI shows. It is empty if that is
@@ -23,12 +24,13 @@ func BootHistory(m *model.Machine) bootlog.History {
 // restart is true if the boot repeats an installer that must run only once. The caller restarts the VM only together with
 // its patch or after it, so that one replica does, and only if the boot has just begun.
 func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool) {
-	known := m.InstallerBoot()
+	installation := m.Installation()
+	known := installation.Record
 	if !m.ShouldFollowLog() || boot.Source == "" || known.Version > record.InstallationVersion {
 		return Patch{}, false
 	}
-	bootsOneTimeImage := boot.Source == redfish.BootCd && m.CanFallThroughToOneTimeImage()
-	if !m.IsInstallerVMI() {
+	bootsOneTimeImage := boot.Source == redfish.BootCd && installation.IsImageBehindDisk
+	if installation.Target == model.NoInstaller {
 		if !bootsOneTimeImage { // that is all for which the log of any other VMI is followed
 			return Patch{}, false
 		}
@@ -41,7 +43,7 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
 	if bootsOneTimeImage {
 		patch.storeCD(m) // the replaced record may have been the evidence that the image is spent
-		return patch, followsInstaller(boot) || m.CurrentCD().IsSpent()
+		return patch, followsInstaller(boot) || installation.Phase == model.InstallationFinished
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
 }
@@ -74,13 +76,14 @@ func followsInstaller(boot bootlog.Boot) bool {
 // RecordImage returns the patch that stores what the firmware has done with the image in the virtual CD. It is empty if that
 // is nothing new.
 func RecordImage(m *model.Machine, image bootlog.Image) (patch Patch) {
-	if !m.ShouldFollowLog() || !m.IsInstallerVMI() {
+	installation := m.Installation()
+	if !m.ShouldFollowLog() || installation.Target == model.NoInstaller {
 		return Patch{}
 	}
-	known := m.InstallerBoot()
+	known := installation.Record
 	next := known
 	switch {
-	case !m.TriesImage(), known.Image == record.ImageStarted:
+	case installation.Target != model.InstallerImage, known.Image == record.ImageStarted:
 	case image.IsStarted():
 		next.Image, next.Reason = record.ImageStarted, ""
 	case image.Failure != "":

@@ -37,7 +37,8 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	}
 	p.boot = *boot
 	p.drives = slices.DeleteFunc(slices.Clone(drives), func(d model.DesiredDrive) bool {
-		return d.Legacy || d.Volume == "" && (d.Device != redfish.MediaCd || !caps.EmptyTray)
+		canBeEmpty := d.Device == redfish.MediaCd && caps.EmptyTray
+		return d.Legacy || d.Volume == "" && !canBeEmpty
 	})
 	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil).WithImageIn(m.ImageDrive(drives))
 	p.devices.WithSpentCD(slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Spent }))
@@ -114,7 +115,8 @@ func (p *templatePlanner) updateAfterDisk() {
 	m, boot := p.m, &p.boot
 	annotated := boot.IsArmed() && (m.VM.DiskFirst || boot.DiskFirst)
 	// A guest has run without the target and may have written to the disk.
-	outdated := boot.AfterDisk && m.HasStarted() && !boot.IsAppliedTo(p.h) && (m.VMI == nil || !boot.IsAppliedTo(&m.VMI.Hardware))
+	isApplied := func() bool { return boot.IsAppliedTo(p.h) || m.VMI != nil && boot.IsAppliedTo(&m.VMI.Hardware) }
+	outdated := boot.AfterDisk && m.HasStarted() && !isApplied()
 	if annotated || outdated {
 		efi, _ := m.Firmware()
 		boot.AfterDisk, boot.DiskFirst = m.ShouldBootAfterDisk(boot, p.caps, efi), m.VM.DiskFirst

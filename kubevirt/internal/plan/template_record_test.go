@@ -153,7 +153,7 @@ func TestVMIFromARestoredSpecIsAnInstaller(t *testing.T) {
 		"annotations":{"kubevirt-redfish.io/boot-record":"{\"v\":1,\"enabled\":\"Once\",\"target\":\"Pxe\"}"}},"status":{"phase":"Running"}}`
 	d := newFakeVM(t, []string{"root=disk:1", "net=nic"})
 	d.vmi = modeltest.Decode[model.WireVMI, *model.VMI](t, text)
-	require.True(t, d.machine().IsInstallerVMI())
+	require.NotEqual(t, model.NoInstaller, d.machine().Installation().Target)
 }
 
 // The VMI of the restart belonged to the original.

@@ -146,7 +146,7 @@ func TestAllAgreeWhetherAGuestHasBootedItsDisk(t *testing.T) {
 
 					m := asServerSees(t, vm, vmi)
 					require.Equal(t, observed.Installer, m.MemberPhase() == record.MemberInstalling, "the server's phase")
-					require.Equal(t, !bootedDisk, m.MayRunInstaller(afterStabilization), "the server's risks")
+					require.Equal(t, !bootedDisk, m.Installation().MayRunInstaller(afterStabilization), "the server's risks")
 					require.True(t, bootedDisk || m.ShouldFollowLog(), "the server must see the disk boot")
 				})
 			}

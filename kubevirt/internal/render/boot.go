@@ -137,10 +137,10 @@ func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Ti
 		if b.AfterDisk {
 			risks = append(risks, skippedInstaller(m)...)
 		}
-	case !b.IsArmed() && m.MayRunInstaller(now):
+	case !b.IsArmed() && m.Installation().MayRunInstaller(now):
 		risks = append(risks, otherBootDevice(m, b)...)
 	}
-	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() || m.MayRunInstaller(now) {
+	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() || m.Installation().MayRunInstaller(now) {
 		risks = append(risks, probedInstaller(m)...)
 	}
 	for _, r := range risks {

@@ -121,15 +121,16 @@ func describeDevice(d *model.BootDevice) string {
 
 // imageBoot is zero where nothing will tell what the firmware does.
 func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
-	if !m.TriesImage() {
+	installation := m.Installation()
+	if installation.Target != model.InstallerImage {
 		return risk.ImageBoot{}
 	}
-	switch installation := m.InstallerBoot(); {
-	case installation.Image == record.ImagePassedOver:
+	switch {
+	case installation.Image() == record.ImagePassedOver:
 		return risk.ImageBoot{State: risk.ImagePassedOver, Message: passedOverMessage(m)}
-	case installation.Image == record.ImageStarted:
+	case installation.Image() == record.ImageStarted:
 		return risk.ImageBoot{State: risk.ImageStarted}
-	case caps != nil && m.CanReadLog(*caps) && !m.CanFallThroughToSpentImage(): // the disk has booted instead
+	case caps != nil && m.CanReadLog(*caps) && !installation.MustNotBootImage(): // the disk has booted instead
 		return risk.ImageBoot{State: risk.ImagePending}
 	default:
 		return risk.ImageBoot{}

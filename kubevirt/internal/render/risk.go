@@ -129,28 +129,6 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 	return append(quorumRisks(m, m.Quorum), protectionRisks(m, m.Quorum)...)
 }
 
-// guestRisks are about what runs now.
-func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []risk.Risk) {
-	if power != redfish.PowerOff && !m.RunsOnlyFailedAttempt(in.Now) {
-		list = append(list, risk.New(risk.GuestRunning, "The VM is not off, so it must restart to boot the ISO.", ""))
-	}
-	if m.MayNeedImage(in.Now) {
-		list = append(list, neededImage(m))
-	}
-	if m.MayRunInstaller(in.Now) && !m.IsStopping() && !m.HasPassedOverImage() {
-		list = append(list, risk.New(risk.InstallerInterrupted, "The guest may be running an installer, which this interrupts.", ""))
-	}
-	return append(list, skippedShutdown(m)...)
-}
-
-func neededImage(m *model.Machine) risk.Risk {
-	resolution := "Wait until the VM has booted from its disk."
-	if m.BootAction().IsRunning() { // whoever wants to call it off must not be told to wait
-		resolution = "A boot from an ISO is pending, and goes on unless you eject or cancel its task."
-	}
-	return risk.New(risk.InstallerNeedsImage, "An installer may still need the ISO.", resolution)
-}
-
 // imageRisks are about an installation that would begin now.
 func imageRisks(m *model.Machine, in Input) []risk.Risk {
 	m = m.WithDiskHistory(in.Claims) // as the boot itself is planned

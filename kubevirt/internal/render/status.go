@@ -3,6 +3,7 @@ package render
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -21,7 +22,7 @@ func Health(m *model.Machine, now time.Time) (redfish.PowerState, redfish.Status
 	if fault := m.LostDisk(); fault != "" {
 		add(redfish.HealthCritical, "The member has lost a disk: "+fault+". Restore the disk, or replace the member.")
 	}
-	if m.HasPassedOverImage() && m.TriesImage() { // an eject clears the warning
+	if i := m.Installation(); i.Target == model.InstallerImage && i.Image() == record.ImagePassedOver { // an eject clears the warning
 		add(redfish.HealthWarning, passedOverMessage(m))
 	}
 	return power, status
