@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // consoles holds for each console the VMI subresource that a Kubernetes user must be allowed to get, the device that
@@ -111,7 +112,7 @@ const (
 // SerialHistory returns the last lines of the running VMI's serial console log, or none if no VMI runs. The launcher
 // pod is found by the VMI's UID, so the log cannot be that of another VM with the same name.
 func (s *system) SerialHistory(ctx context.Context) ([]string, error) {
-	if s.Describe().KubeVirt.Phase != string(virtv1.Running) {
+	if s.Describe().KubeVirt.Phase != oem.NullableString(virtv1.Running) {
 		return nil, nil
 	}
 	log, err := s.backend.client.OpenConsoleLog(ctx, s.Machine, corev1.PodLogOptions{TailLines: new(int64(maxHistoryLines))})

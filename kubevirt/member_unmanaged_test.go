@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -61,18 +62,18 @@ func TestUnmanagedMemberIsNotHealthyJustBecauseQEMURuns(t *testing.T) {
 	for name, tc := range map[string]struct {
 		guests  []unmanagedGuest // the first is reset
 		healthy int
-		quorum  redfish.Quorum
+		quorum  oem.Quorum
 		refused bool
 	}{
-		"all have had time to boot":       {[]unmanagedGuest{old, old, old}, 3, redfish.QuorumHeld, false},
-		"a peer may be booting":           {[]unmanagedGuest{old, young, old}, 2, redfish.QuorumHeld, true},
-		"a peer has passed its probe":     {[]unmanagedGuest{old, {probe: true}, old}, 3, redfish.QuorumHeld, false},
-		"a peer's agent has connected":    {[]unmanagedGuest{old, {agent: true}, old}, 3, redfish.QuorumHeld, false},
-		"fencing while a peer boots too":  {[]unmanagedGuest{young, young, old}, 1, redfish.QuorumUnknown, false},
-		"fencing one of two":              {[]unmanagedGuest{young, old}, 1, redfish.QuorumUnknown, false},
-		"fencing one of two that boot":    {[]unmanagedGuest{young, young}, 0, redfish.QuorumUnknown, false},
-		"fencing one of two that seem up": {[]unmanagedGuest{old, old}, 2, redfish.QuorumHeld, false},
-		"the survivor of two":             {[]unmanagedGuest{old, young}, 1, redfish.QuorumUnknown, true},
+		"all have had time to boot":       {[]unmanagedGuest{old, old, old}, 3, oem.QuorumHeld, false},
+		"a peer may be booting":           {[]unmanagedGuest{old, young, old}, 2, oem.QuorumHeld, true},
+		"a peer has passed its probe":     {[]unmanagedGuest{old, {probe: true}, old}, 3, oem.QuorumHeld, false},
+		"a peer's agent has connected":    {[]unmanagedGuest{old, {agent: true}, old}, 3, oem.QuorumHeld, false},
+		"fencing while a peer boots too":  {[]unmanagedGuest{young, young, old}, 1, oem.QuorumUnknown, false},
+		"fencing one of two":              {[]unmanagedGuest{young, old}, 1, oem.QuorumUnknown, false},
+		"fencing one of two that boot":    {[]unmanagedGuest{young, young}, 0, oem.QuorumUnknown, false},
+		"fencing one of two that seem up": {[]unmanagedGuest{old, old}, 2, oem.QuorumHeld, false},
+		"the survivor of two":             {[]unmanagedGuest{old, young}, 1, oem.QuorumUnknown, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

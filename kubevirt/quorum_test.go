@@ -24,6 +24,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -181,7 +182,7 @@ func newBackendOn(t *testing.T, api http.RoundTripper, cached *quorum.Objects) *
 }
 
 // askServer returns what the server publishes about prod-0, and whether reset protection refuses to force it off.
-func askServer(t *testing.T, o *quorum.Objects) (published *redfish.Member, refused bool) {
+func askServer(t *testing.T, o *quorum.Objects) (published *oem.Member, refused bool) {
 	t.Helper()
 	b := newBackendWithMembers(t, o)
 	published = b.systemNamed(t, "prod-0").Describe().KubeVirt.Member
@@ -200,9 +201,9 @@ func TestControllerWarningAndRefusalAgreeOnQuorum(t *testing.T) {
 	mayWork := slices.Concat(voting, []string{"stabilizing", "unchecked"})
 	running := slices.Concat(mayWork, []string{"failed", "hung", installing, "migrating+failed", "migrating+hung", "migrating+new"})
 	all := slices.Concat(running, []string{"halted", "ended", off, "new+" + off, "missing+ended"})
-	serverStates := map[quorum.State]redfish.Quorum{
-		quorum.Healthy: redfish.QuorumHeld, quorum.Held: redfish.QuorumHeld, quorum.Lost: redfish.QuorumLost,
-		quorum.Unknown: redfish.QuorumUnknown, quorum.NotInstalled: redfish.QuorumNotEstablished,
+	serverStates := map[quorum.State]oem.Quorum{
+		quorum.Healthy: oem.QuorumHeld, quorum.Held: oem.QuorumHeld, quorum.Lost: oem.QuorumLost,
+		quorum.Unknown: oem.QuorumUnknown, quorum.NotInstalled: oem.QuorumNotEstablished,
 	}
 	check := func(t *testing.T, first, second, third string) {
 		holds := slices.Contains(voting, second) && slices.Contains(voting, third)
@@ -219,7 +220,7 @@ func TestControllerWarningAndRefusalAgreeOnQuorum(t *testing.T) {
 			require.False(t, refused, "a first installation has no quorum to lose")
 			return
 		}
-		require.Equal(t, !holds, strings.Contains(published.DisruptionWarning, "no quorum without this member"), "the warning")
+		require.Equal(t, !holds, strings.Contains(string(published.DisruptionWarning), "no quorum without this member"), "the warning")
 		require.Equal(t, !holds && slices.Contains(mayWork, first), refused, "the refusal")
 		require.True(t, holds || !group.PhasesAllow(group.Members[0]), "the eviction guard")
 	}
@@ -238,10 +239,10 @@ func TestServerBelievesTheTargetClusterOnlyWhileTheMembersAreAsReported(t *testi
 	t.Parallel()
 	objects, _ := observeMembers("healthy", "hung", "hung")
 	published, refused := askServer(t, objects)
-	require.Equal(t, redfish.QuorumHeld, published.Quorum)
+	require.Equal(t, oem.QuorumHeld, published.Quorum)
 	require.True(t, refused, "it permits no reset")
 
 	objects.Instances = objects.Instances[:1]
 	published, _ = askServer(t, objects)
-	require.Equal(t, redfish.QuorumLost, published.Quorum)
+	require.Equal(t, oem.QuorumLost, published.Quorum)
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 var testTime = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
@@ -33,10 +34,10 @@ func runningMachine(namespace, name string) *fakeMachine {
 		Disks:      []redfish.Disk{{ID: "root", Bus: redfish.BusVirtio, CapacityBytes: 120 << 30, SerialNumber: "D1", BootOrder: 1, Source: "persistentVolumeClaim root"}},
 		LastReset:  testTime.Add(time.Hour),
 		Media:      emptyMedia(),
-		KubeVirt: redfish.KubeVirt{
+		KubeVirt: oem.System{
 			Namespace: namespace, Name: name, UID: "vm-1", RunStrategy: "Always", PrintableStatus: "Running", Node: "host-1", InstanceUID: "i-1",
 			Phase: "Running", GuestAgent: true, GuestOS: "Fedora", Instancetype: "u1.large", Preference: "fedora",
-			Conditions: []redfish.PlatformCondition{{Type: "Ready", Status: "True"}, {Type: "LiveMigratable", Status: "False", Reason: "HostModel", Message: "not possible"}},
+			Conditions: []oem.Condition{{Type: "Ready", Status: "True"}, {Type: "LiveMigratable", Status: "False", Reason: "HostModel", Message: "not possible"}},
 		},
 	}}
 }
@@ -57,7 +58,7 @@ func bareMachine(namespace, name string) *fakeMachine {
 		VirtualCD: m.VirtualCD,
 		Boot:      redfish.Boot{Enabled: redfish.BootDisabled, Target: redfish.BootNone, Targets: []redfish.BootSource{redfish.BootNone, redfish.BootCd}},
 		Media:     emptyMedia(),
-		KubeVirt:  redfish.KubeVirt{Namespace: namespace, Name: name},
+		KubeVirt:  oem.System{Namespace: namespace, Name: name},
 	}
 	return m
 }
@@ -118,8 +119,8 @@ func machinesByState() []*fakeMachine {
 		}),
 		runningMachine("cp1", "lost").with(func(m *fakeMachine) {
 			m.KubeVirt.ControlPlane = "prod"
-			m.KubeVirt.Member = &redfish.Member{
-				Phase: "Lost", Members: 3, HealthyMembers: 2, Quorum: redfish.QuorumHeld, Maintenance: "Node host-1 is cordoned.", MayHoldData: true,
+			m.KubeVirt.Member = &oem.Member{
+				Phase: "Lost", Members: 3, HealthyMembers: 2, Quorum: oem.QuorumHeld, Maintenance: "Node host-1 is cordoned.", MayHoldData: true,
 			}
 			m.Status = redfish.Status{State: redfish.StateUnavailableOffline, Health: redfish.HealthCritical, Conditions: []redfish.Condition{{Severity: redfish.HealthCritical, Message: "The host does not answer."}}}
 		}),

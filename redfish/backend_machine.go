@@ -44,7 +44,7 @@ type MachineReader interface {
 // MachineChanger changes a VM's power state and settings, as described at [Machine].
 type MachineChanger interface {
 	// Reset makes one API call, or none if the state is already reached. It returns once reads reflect the change, or
-	// with a task ID if the action is pending. The warning is [Member].DisruptionWarning just before the reset, or "" if
+	// with a task ID if the action is pending. The warning is [oem.Member].DisruptionWarning just before the reset, or "" if
 	// the reset disrupts nothing; for a member of a control plane, it takes further reads. Errors wrap ErrConflict,
 	// ErrUnavailable or ErrForbidden.
 	Reset(ctx context.Context, resetType ResetType, accepted risk.Accepted) (task TaskID, warning string, err error)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // System describes a VM as its guest sees it. Unknown values are zero, and are rendered as null or omitted.
@@ -32,7 +33,7 @@ type System struct {
 	Media        []VirtualMedia
 	VirtualCD    VirtualCD
 	Tasks        []Task
-	KubeVirt     KubeVirt
+	KubeVirt     oem.System
 }
 
 // PowerState is Resource.PowerState.
@@ -236,38 +237,6 @@ const (
 	BusSCSI   Bus = "scsi"
 	BusUSB    Bus = "usb"
 )
-
-// KubeVirt holds the properties of Oem.KubeVirt.
-type KubeVirt struct {
-	Namespace       string
-	Name            string
-	UID             string // of the VM
-	RunStrategy     string
-	PrintableStatus string
-	Node            string // where the VMI runs
-	InstanceUID     string // of the VMI
-	Phase           string // of the VMI
-	GuestAgent      bool   // connected
-	GuestOS         string
-	RestartRequired bool
-	Instancetype    string
-	Preference      string
-	Conditions      []PlatformCondition
-	ControlPlane    string // unique only within the namespace
-	// RebootRepeatsInstaller is true if a one-time boot from the CD, if set now, would outlast the guest's reboots.
-	RebootRepeatsInstaller bool
-	// LosesBootEntries is true if the VM next starts with UEFI, and its EFI variables are not persistent.
-	LosesBootEntries bool
-	// Member is nil unless the VM is in a control plane.
-	Member *Member
-	// Report is for the project's own clients, which change nothing through a backend that leaves it zero.
-	Report risk.Report
-}
-
-// PlatformCondition is a VM or VMI condition.
-type PlatformCondition struct {
-	Type, Status, Reason, Message string
-}
 
 // PlatformEvent is a Kubernetes Event about a VM.
 type PlatformEvent struct {

@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // guestState is what a test can change about every VM of a consoleEnv.
@@ -136,7 +137,9 @@ func (m guestMachine) Identity() string { return m.Machine.Identity() + m.state.
 
 func (m guestMachine) Describe() *redfish.System {
 	system := m.Machine.Describe()
-	system.KubeVirt.InstanceUID, system.KubeVirt.Node, system.KubeVirt.Phase = m.state.vmi, m.state.node, ""
+	system.KubeVirt.InstanceUID = oem.NullableString(m.state.vmi)
+	system.KubeVirt.Node = oem.NullableString(m.state.node)
+	system.KubeVirt.Phase = ""
 	if m.state.vmi != "" {
 		system.KubeVirt.Phase = "Running"
 	}

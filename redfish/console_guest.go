@@ -21,7 +21,7 @@ type instance struct{ uid, node string }
 
 func instanceOf(m Machine) instance {
 	if vmi := m.Describe().KubeVirt; vmi.Phase == "Running" {
-		return instance{vmi.InstanceUID, vmi.Node}
+		return instance{string(vmi.InstanceUID), string(vmi.Node)}
 	}
 	return instance{}
 }

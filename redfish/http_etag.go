@@ -33,7 +33,7 @@ func newValidator(res resource, body []byte) validator {
 	var settings []byte
 	var replaced map[string]string
 	if system, ok := res.(computerSystem); ok {
-		settings = []byte(stringValue(system.Oem.KubeVirt.UID)) // a recreated VM is another resource
+		settings = []byte(system.Oem.KubeVirt.UID) // a recreated VM is another resource
 		replaced = system.Boot.withoutMedia
 		v.cd = system.Boot.cd
 	}

@@ -7,41 +7,41 @@ import (
 	"maps"
 	"net/http"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 type computerSystem struct {
 	head
 	identification
 	consoleProperties
-	SystemType       string           `json:"SystemType"`
-	UUID             *string          `json:"UUID"`
-	Manufacturer     *string          `json:"Manufacturer"`
-	Model            *string          `json:"Model"`
-	SKU              *string          `json:"SKU"`
-	SerialNumber     *string          `json:"SerialNumber"`
-	PartNumber       *string          `json:"PartNumber"`
-	HostName         *string          `json:"HostName"`
-	BiosVersion      *string          `json:"BiosVersion"`
-	PowerState       PowerState       `json:"PowerState"`
-	LastResetTime    *string          `json:"LastResetTime,omitempty"`
-	Status           statusBody       `json:"Status"`
-	Boot             bootBody         `json:"Boot"`
-	ProcessorSummary processorSummary `json:"ProcessorSummary"`
-	MemorySummary    memorySummary    `json:"MemorySummary"`
-	Processors       link             `json:"Processors"`
-	Memory           link             `json:"Memory"`
-	Ethernet         link             `json:"EthernetInterfaces"`
-	Storage          link             `json:"Storage"`
-	SimpleStorage    link             `json:"SimpleStorage"`
-	Bios             link             `json:"Bios"`
-	SecureBoot       *link            `json:"SecureBoot,omitempty"`
-	VirtualMedia     link             `json:"VirtualMedia"`
-	LogServices      link             `json:"LogServices"`
-	Links            computerSysLinks `json:"Links"`
-	Actions          systemActions    `json:"Actions"`
-	Oem              oemBody          `json:"Oem"`
+	SystemType       string                 `json:"SystemType"`
+	UUID             *string                `json:"UUID"`
+	Manufacturer     *string                `json:"Manufacturer"`
+	Model            *string                `json:"Model"`
+	SKU              *string                `json:"SKU"`
+	SerialNumber     *string                `json:"SerialNumber"`
+	PartNumber       *string                `json:"PartNumber"`
+	HostName         *string                `json:"HostName"`
+	BiosVersion      *string                `json:"BiosVersion"`
+	PowerState       PowerState             `json:"PowerState"`
+	LastResetTime    *string                `json:"LastResetTime,omitempty"`
+	Status           statusBody             `json:"Status"`
+	Boot             bootBody               `json:"Boot"`
+	ProcessorSummary processorSummary       `json:"ProcessorSummary"`
+	MemorySummary    memorySummary          `json:"MemorySummary"`
+	Processors       link                   `json:"Processors"`
+	Memory           link                   `json:"Memory"`
+	Ethernet         link                   `json:"EthernetInterfaces"`
+	Storage          link                   `json:"Storage"`
+	SimpleStorage    link                   `json:"SimpleStorage"`
+	Bios             link                   `json:"Bios"`
+	SecureBoot       *link                  `json:"SecureBoot,omitempty"`
+	VirtualMedia     link                   `json:"VirtualMedia"`
+	LogServices      link                   `json:"LogServices"`
+	Links            computerSysLinks       `json:"Links"`
+	Actions          systemActions          `json:"Actions"`
+	Oem              oem.Object[oem.System] `json:"Oem"`
 }
 
 // identification holds the writable properties that a ComputerSystem shares with its Chassis.
@@ -131,7 +131,7 @@ func computerSystemResource(s *Service, m *System, _ map[string]string) (resourc
 			ManagedBy: []link{{managerURI(m.ID)}},
 		},
 		Actions: newSystemActions(uri, m),
-		Oem:     oemBody{s.newKubeVirtBody(m)},
+		Oem:     s.systemOem(m),
 	}, nil
 }
 
@@ -197,61 +197,17 @@ func (req *request) machineCollection(uri string, typ schema, name string) (cont
 	}}, nil
 }
 
-// oemBody is the Oem member of a ComputerSystem.
-type oemBody struct {
-	KubeVirt kubeVirtBody `json:"KubeVirt"`
-}
-
-type kubeVirtBody struct {
-	ODataType       string                  `json:"@odata.type"`
-	Namespace       string                  `json:"Namespace"`
-	Name            string                  `json:"Name"`
-	UID             *string                 `json:"UID"`
-	RunStrategy     *string                 `json:"RunStrategy"`
-	PrintableStatus *string                 `json:"PrintableStatus"`
-	Node            *string                 `json:"Node"`
-	InstanceUID     *string                 `json:"InstanceUID"`
-	Phase           *string                 `json:"Phase"`
-	GuestAgent      bool                    `json:"GuestAgentConnected"`
-	GuestOS         *string                 `json:"GuestOS"`
-	MACAddresses    []string                `json:"MACAddresses,omitempty"`
-	IPAddresses     []string                `json:"IPAddresses,omitempty"`
-	RestartRequired bool                    `json:"RestartRequired"`
-	RebootRepeats   bool                    `json:"RebootRepeatsInstaller,omitempty"`
-	LosesEntries    bool                    `json:"LosesBootEntries,omitempty"`
-	Instancetype    *string                 `json:"Instancetype"`
-	Preference      *string                 `json:"Preference"`
-	Conditions      []platformConditionBody `json:"Conditions"`
-	ControlPlane    *string                 `json:"ControlPlane"`
-	Member          *memberBody             `json:"Member,omitempty"`
-	ConsoleURI      string                  `json:"GraphicalConsoleURI,omitempty"`
-	ScreenshotURI   string                  `json:"ScreenshotURI,omitempty"`
-	risk.Report
-}
-
-type platformConditionBody struct {
-	Type    string  `json:"Type"`
-	Status  string  `json:"Status"`
-	Reason  *string `json:"Reason"`
-	Message *string `json:"Message"`
-}
-
-func (s *Service) newKubeVirtBody(m *System) kubeVirtBody {
-	k := &m.KubeVirt
-	conditions := make([]platformConditionBody, len(k.Conditions))
-	for i, c := range k.Conditions {
-		conditions[i] = platformConditionBody{Type: c.Type, Status: c.Status, Reason: optional(c.Reason), Message: optional(c.Message)}
+// systemOem completes the backend's part with what the service knows.
+func (s *Service) systemOem(m *System) oem.Object[oem.System] {
+	own := m.KubeVirt
+	own.ODataType = oemType("ComputerSystem")
+	own.MACAddresses, own.IPAddresses = systemAddresses(m)
+	own.GraphicalConsoleURI = s.consoleURI(m.ID, GraphicalConsole)
+	own.ScreenshotURI = s.consoleURI(m.ID, ScreenshotConsole)
+	if own.Conditions == nil {
+		own.Conditions = []oem.Condition{} // the schema does not allow null
 	}
-	macs, ips := systemAddresses(m)
-	return kubeVirtBody{
-		ODataType: oemType("ComputerSystem"), Namespace: k.Namespace, Name: k.Name, UID: optional(k.UID), RunStrategy: optional(k.RunStrategy),
-		PrintableStatus: optional(k.PrintableStatus), Node: optional(k.Node), InstanceUID: optional(k.InstanceUID),
-		Phase: optional(k.Phase), GuestAgent: k.GuestAgent, GuestOS: optional(k.GuestOS), RestartRequired: k.RestartRequired,
-		Instancetype: optional(k.Instancetype), Preference: optional(k.Preference), Conditions: conditions, RebootRepeats: k.RebootRepeatsInstaller,
-		ControlPlane: optional(k.ControlPlane), ConsoleURI: s.consoleURI(m.ID, GraphicalConsole), ScreenshotURI: s.consoleURI(m.ID, ScreenshotConsole),
-		Member: newMemberBody(k.Member), LosesEntries: k.LosesBootEntries, Report: k.Report,
-		MACAddresses: macs, IPAddresses: ips,
-	}
+	return oem.Object[oem.System]{KubeVirt: own}
 }
 
 // systemAddresses repeats those of the EthernetInterfaces, which $expand cannot reach from the list of systems.

@@ -8,28 +8,6 @@ import (
 	"slices"
 )
 
-// memberBody is Oem.KubeVirt.Member of a ComputerSystem.
-type memberBody struct {
-	Phase             string  `json:"Phase"`
-	Healthy           bool    `json:"Healthy"`
-	Members           int     `json:"Members"`
-	HealthyMembers    int     `json:"HealthyMembers"`
-	Quorum            Quorum  `json:"Quorum"`
-	Maintenance       *string `json:"Maintenance"`
-	MayHoldData       bool    `json:"MayHoldData"`
-	DisruptionWarning *string `json:"DisruptionWarning"`
-}
-
-func newMemberBody(m *Member) *memberBody {
-	if m == nil {
-		return nil
-	}
-	return &memberBody{
-		Phase: m.Phase, Healthy: m.Healthy, Members: m.Members, HealthyMembers: m.HealthyMembers, Quorum: m.Quorum,
-		Maintenance: optional(m.Maintenance), MayHoldData: m.MayHoldData, DisruptionWarning: optional(m.DisruptionWarning),
-	}
-}
-
 // sendActionResult responds to an accepted action: 202 if it has a task, else 200 if it has a warning, else 204. The
 // body of the 200 has the format of an error with the code Success (DSP0266, section "POST (action)").
 func (req *request) sendActionResult(task TaskID, disruption string, warnings ...Message) error {

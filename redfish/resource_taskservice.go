@@ -5,7 +5,7 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 type taskService struct {
@@ -19,32 +19,22 @@ type taskService struct {
 
 type taskBody struct {
 	head
-	State    TaskState `json:"TaskState"`
-	Status   Health    `json:"TaskStatus"`
-	Started  *string   `json:"StartTime,omitempty"`
-	Ended    *string   `json:"EndTime,omitempty"`
-	Monitor  string    `json:"TaskMonitor"`
-	Messages []Message `json:"Messages"`
-	Oem      *taskOem  `json:"Oem,omitempty"`
+	State    TaskState             `json:"TaskState"`
+	Status   Health                `json:"TaskStatus"`
+	Started  *string               `json:"StartTime,omitempty"`
+	Ended    *string               `json:"EndTime,omitempty"`
+	Monitor  string                `json:"TaskMonitor"`
+	Messages []Message             `json:"Messages"`
+	Oem      *oem.Object[oem.Task] `json:"Oem,omitempty"`
 
 	progress taskProgress
 }
 
-type taskOem struct {
-	KubeVirt taskOemBody `json:"KubeVirt"`
-}
-
-type taskOemBody struct {
-	ODataType string `json:"@odata.type"`
-	Volume    string `json:"UploadVolume,omitempty"`
-	risk.Work
-}
-
-func (t *Task) oem() *taskOem {
+func (t *Task) oem() *oem.Object[oem.Task] {
 	if t.UploadVolume == "" && t.Work.Action == "" {
 		return nil
 	}
-	return &taskOem{taskOemBody{ODataType: oemType("Task"), Volume: t.UploadVolume, Work: t.Work}}
+	return &oem.Object[oem.Task]{KubeVirt: oem.Task{ODataType: oemType("Task"), UploadVolume: t.UploadVolume, Work: t.Work}}
 }
 
 // taskProgress holds the volatile properties.

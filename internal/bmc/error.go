@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // StatusError is a response that is no success.
@@ -45,12 +46,7 @@ func (e *StatusError) Error() string {
 type errorBody struct {
 	Code, Message string
 	Info          []struct {
-		Oem struct {
-			KubeVirt struct {
-				Detail, Remedy string
-				RemedyID       remedy.ID `json:"RemedyId"`
-			}
-		}
+		Oem oem.Object[oem.Refusal]
 	} `json:"@Message.ExtendedInfo"`
 }
 

@@ -22,6 +22,8 @@ const (
 	// commands is the root command. Each package below it, except cmdutil and its packages, implements commands.
 	commands = "internal/cmd"
 	cmdutil  = commands + "/cmdutil"
+	// oemTypes is shared with the clients of the protocol, so a rule against redfish does not cover it.
+	oemTypes = "redfish/oem"
 )
 
 var (
@@ -30,7 +32,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy",
+		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy", "redfish/oem",
 		"internal/network", "internal/nodedrain", "internal/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
 		cmdutil + "/vmsize",
 	}
@@ -71,7 +73,7 @@ func TestForbiddenDependencies(t *testing.T) {
 			for _, path := range rule.packages {
 				for _, dep := range lookUp(t, path).Deps {
 					for _, forbidden := range rule.forbidden {
-						require.False(t, isUnder(dep, forbidden), "%s depends on %s", path, dep)
+						require.False(t, isUnder(dep, forbidden) && dep != oemTypes, "%s depends on %s", path, dep)
 					}
 				}
 			}
@@ -86,6 +88,7 @@ func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 		"kubevirt/importer":    {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
 		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
+		"redfish/oem": {"internal/risk", "internal/iso", "internal/remedy"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
 			if _, inProject := packages(t)[dep]; inProject {

@@ -10,6 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // connections is the number of VMs that are read at once.
@@ -86,12 +87,7 @@ func (r *reader) read(ctx context.Context, q *query) error {
 			Conditions []condition
 		}
 		Boot struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
-		Oem  struct {
-			KubeVirt struct {
-				risk.Report
-				Node, ControlPlane string
-			}
-		}
+		Oem  oem.Object[oem.System]
 	}
 	if err := q.access.ReadSystem(ctx, r.client, &system); err != nil {
 		return err
@@ -103,8 +99,8 @@ func (r *reader) read(ctx context.Context, q *query) error {
 		q.BootOverride = &bootOverride{Target: boot.BootSourceOverrideTarget, Enabled: boot.BootSourceOverrideEnabled}
 	}
 	q.Health = system.Status.Health
-	q.Node = system.Oem.KubeVirt.Node
-	q.ControlPlane = system.Oem.KubeVirt.ControlPlane
+	q.Node = string(system.Oem.KubeVirt.Node)
+	q.ControlPlane = string(system.Oem.KubeVirt.ControlPlane)
 	q.BMCAddress = q.access.Published
 	return r.readMedia(ctx, q)
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -40,13 +41,7 @@ type system struct {
 		Health     redfish.Health
 		Conditions []struct{ Message string }
 	}
-	Oem struct {
-		KubeVirt struct {
-			risk.Report
-			// LosesBootEntries is false if the risk BootEntriesLost is only about the TPM.
-			LosesBootEntries bool
-		}
-	}
+	Oem oem.Object[oem.System]
 }
 
 // describe returns the messages of the system's conditions, which include those of an import.
@@ -218,7 +213,7 @@ func (r *rehearsal) checkReboot(ctx context.Context) (preflight.Result, error) {
 	switch repeats, losesEntries := last.findRisk(risk.InstallerRepeats), last.findRisk(risk.BootEntriesLost); {
 	case repeats != nil:
 		return preflight.Warning.Because("Only a VM that has never run would reboot into its disk. %s", repeats.Message).WithFix(fixSerialLog), nil
-	case losesEntries != nil && last.Oem.KubeVirt.LosesBootEntries:
+	case losesEntries != nil && last.Oem.KubeVirt.LosesBootEntries: // the risk may be only about the TPM
 		return preflight.Warning.Because("%s", losesEntries.Message).WithFix(fixEFIState), nil
 	case r.hasRebootPolicy:
 		return preflight.Passed.Because("A reboot would start %s, through KubeVirt's rebootPolicy.", disk), nil

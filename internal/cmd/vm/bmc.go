@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // targetBMC sends one VM's Redfish requests, each once.
@@ -22,30 +22,28 @@ type targetBMC struct {
 
 func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.NewClient()} }
 
-// resource holds the fields read from a system, CD drive, task or response.
-type resource struct {
+// computerSystem holds what the commands read of a ComputerSystem.
+type computerSystem struct {
 	PowerState redfish.PowerState
 	Boot       bootOverride
 	Status     struct{ Conditions messages }
-	Oem        struct {
-		KubeVirt struct {
-			risk.Report
-			ControlPlane string
-			InstanceUID  string
-			Member       struct{ Members int }
-			// UploadVolume is set on a task that waits for a file.
-			UploadVolume string
-		}
-	}
+	Oem        oem.Object[oem.System]
+}
 
+// virtualMedia holds what the commands read of the CD drive.
+type virtualMedia struct {
 	Image    string
 	Inserted bool
+}
 
+// actionResult is the response to an action or from a task monitor. It is a task, a list of warnings, or empty.
+type actionResult struct {
 	// TaskMonitor is empty when there is nothing to wait for.
 	TaskMonitor     string
 	TaskStatus      redfish.Health
 	PercentComplete int
 	Messages        messages
+	Oem             oem.Object[oem.Task]
 
 	// Error holds the warnings of an action that has succeeded without a task.
 	Error struct {
@@ -74,23 +72,24 @@ func (m messages) since(earlier messages) messages {
 
 type object map[string]any
 
-// get never takes the state of a recreated VM for that of the selected one.
-func (b targetBMC) get(ctx context.Context, path string) (res resource, err error) {
-	if path == b.systemPath() {
-		err = b.access.ReadSystem(ctx, b.client, &res)
-		return res, err
-	}
-	err = b.client.Get(ctx, path, &res)
-	return res, withFlags(err)
+// getSystem never takes the state of a recreated VM for that of the selected one.
+func (b targetBMC) getSystem(ctx context.Context) (system computerSystem, err error) {
+	err = b.access.ReadSystem(ctx, b.client, &system)
+	return system, err
 }
 
-func (b targetBMC) readSystem(ctx context.Context) (resource, error) {
-	system, err := b.get(ctx, b.systemPath())
+func (b targetBMC) getDrive(ctx context.Context) (drive virtualMedia, err error) {
+	err = b.client.Get(ctx, b.drivePath(), &drive)
+	return drive, withFlags(err)
+}
+
+func (b targetBMC) readSystem(ctx context.Context) (computerSystem, error) {
+	system, err := b.getSystem(ctx)
 	return system, explainConnection(err)
 }
 
 // readForChange returns a system with its risks, or fails.
-func (b targetBMC) readForChange(ctx context.Context) (system resource, err error) {
+func (b targetBMC) readForChange(ctx context.Context) (system computerSystem, err error) {
 	err = b.access.ReadForChange(ctx, b.client, &system)
 	return system, explainConnection(err)
 }
@@ -108,11 +107,11 @@ func (b targetBMC) systemPath() string { return b.access.Address.Path() }
 func (b targetBMC) drivePath() string { return b.systemPath() + "/VirtualMedia/Cd" }
 
 // readSystemAndImage returns an empty image unless one is inserted.
-func (b targetBMC) readSystemAndImage(ctx context.Context) (system resource, image string, err error) {
+func (b targetBMC) readSystemAndImage(ctx context.Context) (system computerSystem, image string, err error) {
 	if system, err = b.readSystem(ctx); err != nil {
 		return system, "", err
 	}
-	drive, err := b.get(ctx, b.drivePath())
+	drive, err := b.getDrive(ctx)
 	if err != nil || !drive.Inserted {
 		return system, "", err
 	}
@@ -123,7 +122,7 @@ func (b targetBMC) ejectMedia(ctx context.Context) error {
 	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
 }
 
-func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType, accepted consent) (response resource, err error) {
+func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType, accepted consent) (response actionResult, err error) {
 	body := object{"ResetType": resetType, "Oem": accepted.oem()}
 	err = b.client.Send(ctx, http.MethodPost, b.systemPath()+"/Actions/ComputerSystem.Reset", body, &response)
 	return response, withFlags(err)

@@ -159,7 +159,7 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState,
 	defer cancel()
 	var boot risk.ImageBoot
 	err := cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
-		system, err := b.get(ctx, b.systemPath())
+		system, err := b.getSystem(ctx)
 		if err != nil {
 			return false, err
 		}
@@ -181,7 +181,7 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState,
 }
 
 // predatesStart reports whether the system comes from a replica that has yet to see the new guest run.
-func (b *bootOperation) predatesStart(system resource) bool {
+func (b *bootOperation) predatesStart(system computerSystem) bool {
 	vmi := system.Oem.KubeVirt.InstanceUID
 	// A VMI that was still starting may belong to this boot, if the command has joined a task that was under way.
 	isPreviousGuest := vmi != "" && vmi == b.before.Oem.KubeVirt.InstanceUID && b.before.PowerState != redfish.PowerPoweringOn

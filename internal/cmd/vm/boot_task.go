@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // bootRequest holds the parameters of the action.
@@ -22,12 +23,12 @@ type bootRequest struct {
 	UploadSizeBytes int64  `json:",omitempty"`
 	UploadID        string `json:"UploadId,omitempty"`
 	DryRun          bool   `json:",omitempty"`
-	Oem             object
+	Oem             oem.Object[oem.Parameters]
 }
 
 // newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
 // since.
-func newBootRequest(system resource, i *image, accepted consent) (bootRequest, error) {
+func newBootRequest(system computerSystem, i *image, accepted consent) (bootRequest, error) {
 	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart}
 	r.accept(accepted)
 	if system.PowerState == redfish.PowerOff {
@@ -49,7 +50,7 @@ func (r *bootRequest) accept(accepted consent) {
 // bootPath is not the advertised target, whose ID may be a bare name.
 func (b targetBMC) bootPath() string { return b.systemPath() + "/Actions/Oem/" + bootimage.Action }
 
-func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, err error) {
+func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task actionResult, err error) {
 	err = b.client.Send(ctx, http.MethodPost, b.bootPath(), r, &task)
 	return task, withFlags(err)
 }
@@ -57,7 +58,7 @@ func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task resource, 
 // dryRunBoot returns a warning unless the image is known to have been checked.
 func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked string, err error) {
 	r.DryRun = true
-	var response resource
+	var response actionResult
 	header, err := b.client.Exchange(ctx, http.MethodPost, b.bootPath(), r, &response)
 	if err != nil {
 		return "", withFlags(err)
@@ -124,7 +125,11 @@ func (b *bootOperation) checkRepeatable(ctx context.Context) error {
 
 // waitForTask relies on the monitor responding with the task only while that runs.
 func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
-	return b.poll(ctx, monitor, func(task resource) (bool, error) {
+	return b.poll(ctx, func(ctx context.Context) (bool, error) {
+		var task actionResult
+		if err := b.client.Get(ctx, monitor, &task); err != nil {
+			return false, withFlags(err)
+		}
 		if task.TaskMonitor == "" {
 			return true, nil
 		}
@@ -140,7 +145,7 @@ func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
 }
 
 // describeTask rounds the percentage, so that an import prints ten lines at most.
-func describeTask(task resource) string {
+func describeTask(task actionResult) string {
 	if task.TaskStatus == redfish.HealthWarning {
 		return task.Messages.appendTo("waiting until the server's timeout (Ctrl-C cancels the boot)")
 	}

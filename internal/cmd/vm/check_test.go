@@ -123,7 +123,7 @@ func TestListSaysBelowItsTableWhatIsWrong(t *testing.T) {
 	require.NotContains(t, s.stderr.String(), "Critical")
 	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "prod-1-root"}}
 	require.NoError(t, s.cluster.Delete(t.Context(), claim))
-	s.awaitSystem(t, "prod-1", func(r resource) bool { return r.hasRisk(risk.DiskDeleted) })
+	s.awaitSystem(t, "prod-1", func(r computerSystem) bool { return r.hasRisk(risk.DiskDeleted) })
 	require.NotContains(t, s.run(t, "list"), "Critical", "scripts read only the table")
 	require.Regexp(t, "\n\ndefault/prod-1: Critical: .*prod-1-root", s.stderr.String())
 	require.Contains(t, s.run(t, "list -o json"), `"severity": "Critical"`)

@@ -27,7 +27,7 @@ type ejectOperation struct {
 }
 
 func (e *ejectOperation) check(ctx context.Context, risks []risk.Risk) ([]risk.Risk, error) {
-	drive, err := e.get(ctx, e.drivePath())
+	drive, err := e.getDrive(ctx)
 	if e.inserted = drive.Inserted; !e.inserted {
 		return nil, err
 	}
@@ -65,8 +65,8 @@ var cancellationTimeout = 30 * time.Second
 func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, cancellationTimeout)
 	defer cancel()
-	var after resource
-	err := e.poll(ctx, e.systemPath(), func(system resource) (bool, error) {
+	var after computerSystem
+	err := e.pollSystem(ctx, func(system computerSystem) (bool, error) {
 		after = system
 		return !system.Oem.KubeVirt.Has(risk.BootPending), nil
 	})

@@ -28,7 +28,7 @@ func (s *testEnv) armInstaller(t *testing.T, target string) {
 	t.Helper()
 	s.sendAsScript(t, http.MethodPost, "/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia", `{"Image":"`+s.iso+`"}`)
 	s.sendAsScript(t, http.MethodPatch, "", `{"Boot":{"BootSourceOverrideEnabled":"Once","BootSourceOverrideTarget":"`+target+`"}}`)
-	s.awaitSystem(t, "prod-0", func(r resource) bool { return r.Boot.isArmed() })
+	s.awaitSystem(t, "prod-0", func(r computerSystem) bool { return r.Boot.isArmed() })
 }
 
 func TestForgottenInstallerRunsOnlyWithReinstall(t *testing.T) {

@@ -211,13 +211,13 @@ func (s *testEnv) report(t *testing.T, index int, change func(*record.MemberRepo
 }
 
 // awaitSystem waits until the service's cache has caught up.
-func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(resource) bool) {
+func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(computerSystem) bool) {
 	t.Helper()
 	poll.Until(t, func() bool {
 		request, response := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/redfish/v1/Systems/default."+name, nil), httptest.NewRecorder()
 		request.SetBasicAuth("admin", chart.AdminPassword)
 		s.service.ServeHTTP(response, request)
-		var system resource
+		var system computerSystem
 		return json.Unmarshal(response.Body.Bytes(), &system) == nil && response.Code == http.StatusOK && condition(system)
 	}, testwait.Timeout, pollInterval)
 }
@@ -226,7 +226,7 @@ func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(resource
 func (s *testEnv) markUsed(t *testing.T, index int) {
 	t.Helper()
 	s.report(t, index, func(r *record.MemberReport) { r.Unused = nil })
-	s.awaitSystem(t, s.VMs[index].Name, func(r resource) bool { return r.hasRisk(risk.DataOverwritten) })
+	s.awaitSystem(t, s.VMs[index].Name, func(r computerSystem) bool { return r.hasRisk(risk.DataOverwritten) })
 }
 
 func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.Backend) {

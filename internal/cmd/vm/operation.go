@@ -117,7 +117,7 @@ type tracker struct {
 	accepted, agreed consent
 	unaccepted       []risk.Risk
 	// before is the system as the checks have seen it, with its risks.
-	before resource
+	before computerSystem
 	// isUnchecked is true if a check could not be made.
 	isUnchecked bool
 	// outlook says what the VM will do after the change, or is "".
@@ -131,7 +131,7 @@ func (t *tracker) perform(ctx context.Context) error {
 	if err := t.operation.run(ctx); err != nil {
 		return err
 	}
-	after, _ := t.get(ctx, t.systemPath()) // the change has succeeded in any case
+	after, _ := t.getSystem(ctx) // the change has succeeded in any case
 	for _, c := range after.Status.Conditions.since(t.before.Status.Conditions) {
 		if c.Severity != string(redfish.HealthOK) {
 			t.warn(c.Message, "")
@@ -164,7 +164,7 @@ func (t *tracker) sendReset(ctx context.Context, resetType redfish.ResetType) er
 }
 
 // reportWarnings prints those of an accepted action, such as a loss of quorum.
-func (t *tracker) reportWarnings(response resource) {
+func (t *tracker) reportWarnings(response actionResult) {
 	for _, m := range slices.Concat(response.Messages, response.Error.Messages) {
 		if m.MessageSeverity == "Warning" {
 			t.warn(m.Message, "")
@@ -172,13 +172,18 @@ func (t *tracker) reportWarnings(response resource) {
 	}
 }
 
-// poll reads path after each interval until judge is done with it or fails.
-func (t *tracker) poll(ctx context.Context, path string, judge func(resource) (done bool, err error)) error {
-	return cmdutil.Wait{Interval: pollInterval, DelayFirst: true, Report: t.report}.Until(ctx, func(ctx context.Context) (bool, error) {
-		res, err := t.get(ctx, path)
+// poll calls isDone after each interval, until that is true or fails.
+func (t *tracker) poll(ctx context.Context, isDone func(context.Context) (bool, error)) error {
+	return cmdutil.Wait{Interval: pollInterval, DelayFirst: true, Report: t.report}.Until(ctx, isDone)
+}
+
+// pollSystem reads the system after each interval, until judge is done with it or fails.
+func (t *tracker) pollSystem(ctx context.Context, judge func(computerSystem) (done bool, err error)) error {
+	return t.poll(ctx, func(ctx context.Context) (bool, error) {
+		system, err := t.getSystem(ctx)
 		if err != nil {
 			return false, err
 		}
-		return judge(res)
+		return judge(system)
 	})
 }

@@ -67,7 +67,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
 	replacesGuest := r.resetType != redfish.ResetOn || r.before.Oem.KubeVirt.Has(risk.ShuttingDown)
 	oldGuest := replacesGuest && r.before.PowerState == redfish.PowerOn
-	return r.poll(ctx, r.systemPath(), func(system resource) (bool, error) {
+	return r.pollSystem(ctx, func(system computerSystem) (bool, error) {
 		on := system.PowerState == redfish.PowerOn
 		off := system.PowerState == redfish.PowerOff
 		oldGuest = oldGuest && on && system.Oem.KubeVirt.InstanceUID == r.before.Oem.KubeVirt.InstanceUID
@@ -84,7 +84,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 }
 
 // power is Unknown while the BMC has no connection to the cluster.
-func (r resource) power() string { return cmp.Or(string(r.PowerState), "Unknown") }
+func (r computerSystem) power() string { return cmp.Or(string(r.PowerState), "Unknown") }
 
 // PowerReport is the output of the command power status.
 type PowerReport struct {

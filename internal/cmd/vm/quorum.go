@@ -14,7 +14,7 @@ func isWholePlane(all []*tracker) bool {
 	for _, t := range all {
 		system := t.before.Oem.KubeVirt
 		isInPlane := system.ControlPlane != "" && system.ControlPlane == all[0].before.Oem.KubeVirt.ControlPlane
-		isSameSize := system.Member.Members == len(all)
+		isSameSize := system.ControlPlaneSize() == len(all)
 		// A clone has the label too, so it could make up the number.
 		report := record.ParseMemberReport(t.VM.Annotations[record.MemberAnnotation])
 		omitsMember := report != nil && slices.ContainsFunc(report.Members, isUnselected)
@@ -36,7 +36,7 @@ func namesOf(all []*tracker) (names []string) {
 func planesLosingQuorum(action risk.Action, all []*tracker) (planes []string) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.risksOf(action, all), func(r risk.Risk) bool { return r.ID == risk.QuorumLoss }) {
-			planes = append(planes, t.before.Oem.KubeVirt.ControlPlane)
+			planes = append(planes, string(t.before.Oem.KubeVirt.ControlPlane))
 		}
 	}
 	slices.Sort(planes)

@@ -49,7 +49,7 @@ func (s *testEnv) makeHealthy(t *testing.T, protection string) {
 		})
 	}
 	canBeSpared := func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 2 }
-	s.awaitSystem(t, "prod-0", func(r resource) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
+	s.awaitSystem(t, "prod-0", func(r computerSystem) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
 	s.writes.Store(0)
 }
 
@@ -114,7 +114,7 @@ func TestOnlyTheUsersConsentPassesResetProtection(t *testing.T) {
 func TestBootAsksForTheConsentThatResetProtectionNeeds(t *testing.T) {
 	s := newHealthyEnv(t, "Refuse")
 	require.Contains(t, s.run(t, "power off vm/prod-1 --force"), "prod-1: Off\n")
-	s.awaitSystem(t, "prod-0", func(r resource) bool {
+	s.awaitSystem(t, "prod-0", func(r computerSystem) bool {
 		return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 0 })
 	})
 	s.ask = func(_ context.Context, question string) (string, error) {
@@ -154,7 +154,7 @@ func TestRestartsInALoopTakeDownOnlyOneUnmanagedMember(t *testing.T) {
 				patch(name, `{"spec":{"runStrategy":"Always","template":{"spec":{"readinessProbe":null}}}}`)
 			}
 			canBeSpared := func(r risk.Risk) bool { return r.ID == risk.QuorumLoss && r.MinSystems == 2 }
-			s.awaitSystem(t, "plain-0", func(r resource) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
+			s.awaitSystem(t, "plain-0", func(r computerSystem) bool { return slices.ContainsFunc(r.Oem.KubeVirt.Risks, canBeSpared) })
 			patch("plain-0", annotateGuest, guest.KeyAgentDelay, "1h") // from its next start
 
 			require.Contains(t, s.run(t, "power restart vm/plain-0"), "plain-0: On\n")

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // consent holds the IDs of the risks that the user has accepted. It may have some that only a newer server knows.
@@ -39,8 +40,12 @@ func (c consent) withAll(risks []risk.Risk) consent {
 func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
 
 // oem returns the parameter Oem of an action, which tells the server what the user has accepted.
-func (c consent) oem() object {
-	return object{"KubeVirt": object{"AcceptedRisks": append(consent{}, c...)}} // an empty list, and not null
+func (c consent) oem() oem.Object[oem.Parameters] {
+	var accepted risk.Accepted
+	for _, id := range c {
+		accepted = append(accepted, risk.ID(id))
+	}
+	return oem.Accepting(accepted)
 }
 
 // acceptFlag returns the flag that accepts the risks, as the user would type it.
@@ -72,7 +77,7 @@ func (t *tracker) countSiblingsWith(id risk.ID, all []*tracker) (n int) {
 	return n
 }
 
-func (r resource) hasRisk(id risk.ID) bool {
+func (r computerSystem) hasRisk(id risk.ID) bool {
 	return slices.ContainsFunc(r.Oem.KubeVirt.Risks, func(r risk.Risk) bool { return r.ID == id })
 }
 

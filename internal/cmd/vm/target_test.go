@@ -127,7 +127,7 @@ func (s *testEnv) recreate(t *testing.T, generation string) {
 	vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain", Labels: labels}, Spec: s.VMs[0].Spec}
 	_ = s.cluster.Delete(t.Context(), vm) // the first has no predecessor
 	poll.Until(t, func() bool { return s.cluster.Create(t.Context(), vm.DeepCopy()) == nil }, testwait.Timeout, pollInterval)
-	s.awaitSystem(t, vm.Name, func(r resource) bool { return r.Oem.KubeVirt.ControlPlane == generation })
+	s.awaitSystem(t, vm.Name, func(r computerSystem) bool { return string(r.Oem.KubeVirt.ControlPlane) == generation })
 }
 
 func TestACommandFailsIfItsVMIsRecreated(t *testing.T) {

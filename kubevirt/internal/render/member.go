@@ -8,33 +8,35 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
-var quorumStates = map[record.QuorumState]redfish.Quorum{
-	record.QuorumUnknown: redfish.QuorumUnknown, record.QuorumHeld: redfish.QuorumHeld,
-	record.QuorumLost: redfish.QuorumLost, record.QuorumNotEstablished: redfish.QuorumNotEstablished,
+var quorumStates = map[record.QuorumState]oem.Quorum{
+	record.QuorumUnknown: oem.QuorumUnknown, record.QuorumHeld: oem.QuorumHeld,
+	record.QuorumLost: oem.QuorumLost, record.QuorumNotEstablished: oem.QuorumNotEstablished,
 }
 
 const unknownQuorumWarning = "The state of the control plane's other members is unknown, so it may have no quorum without this one."
 
 // Member describes a VM's part in its control plane. It returns nil for a VM that is in none.
-func Member(m *model.Machine, claims model.Claims, now time.Time) *redfish.Member {
+func Member(m *model.Machine, claims model.Claims, now time.Time) *oem.Member {
 	if m.ControlPlane() == "" {
 		return nil
 	}
 	phase := m.MemberPhase()
-	return &redfish.Member{
+	return &oem.Member{
 		Phase: string(phase), Healthy: phase == record.MemberHealthy,
 		Members: int(m.Quorum.Members), HealthyMembers: int(m.Quorum.Healthy), Quorum: quorumStates[m.Quorum.State],
-		Maintenance: m.Maintenance(), MayHoldData: m.DataReason(claims, now).MayHoldData(), DisruptionWarning: DisruptionWarning(m, m.Quorum),
+		Maintenance: oem.NullableString(m.Maintenance()), MayHoldData: m.DataReason(claims, now).MayHoldData(),
+		DisruptionWarning: oem.NullableString(DisruptionWarning(m, m.Quorum)),
 	}
 }
 
 // markMemberUnknown withdraws what a cache that may be out of date cannot vouch for.
 func markMemberUnknown(s *redfish.System) {
 	if last := s.KubeVirt.Member; last != nil {
-		s.KubeVirt.Member = &redfish.Member{
-			Phase: string(record.MemberUnknown), Members: last.Members, Quorum: redfish.QuorumUnknown,
+		s.KubeVirt.Member = &oem.Member{
+			Phase: string(record.MemberUnknown), Members: last.Members, Quorum: oem.QuorumUnknown,
 			Maintenance: last.Maintenance, MayHoldData: true, DisruptionWarning: unknownQuorumWarning,
 		}
 	}

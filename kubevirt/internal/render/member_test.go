@@ -14,7 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 func withConditions(conditions ...model.Condition) func(*model.Machine) {
@@ -109,7 +109,7 @@ func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
 	const none, breaks = "^$", "has no quorum without this member"
 	for vms, c := range map[string]struct {
 		members, healthy int
-		quorum           redfish.Quorum
+		quorum           oem.Quorum
 		warning          string
 	}{
 		"healthy healthy healthy":             {3, 3, "Held", none},
@@ -152,7 +152,7 @@ func TestOutageMakesAMemberUnknown(t *testing.T) {
 	m := newMember("blank+first")
 	m.Quorum = model.Quorum{State: record.QuorumHeld, Members: 3, Healthy: 3, Voting: 3}
 	in := Input{Now: modeltest.Noon, UnreachableSince: modeltest.Noon, PVCSize: func(model.Key) int64 { return 0 }}
-	want := &redfish.Member{Phase: "Unknown", Members: 3, Quorum: redfish.QuorumUnknown, MayHoldData: true, DisruptionWarning: unknownQuorumWarning}
+	want := &oem.Member{Phase: "Unknown", Members: 3, Quorum: oem.QuorumUnknown, MayHoldData: true, DisruptionWarning: unknownQuorumWarning}
 	require.Equal(t, want, System(m, in).KubeVirt.Member)
 	require.Nil(t, System(modeltest.Machine(model.Always, "running"), in).KubeVirt.Member)
 }

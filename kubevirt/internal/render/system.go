@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // Input is what a system's description depends on besides the machine.
@@ -202,18 +203,29 @@ func diskSize(m *model.Machine, d *model.Disk, in Input) int64 {
 	return d.Bytes
 }
 
-func platformOf(m *model.Machine) redfish.KubeVirt {
-	p := redfish.KubeVirt{
-		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, RunStrategy: string(m.VM.RunStrategy), PrintableStatus: m.VM.PrintableStatus,
-		RestartRequired: m.VM.Conditions.IsTrue("RestartRequired"), Instancetype: m.VM.Instancetype, Preference: m.VM.Preference,
-		ControlPlane: m.VM.Labels[markers.Cluster],
+func platformOf(m *model.Machine) oem.System {
+	p := oem.System{
+		Namespace:       m.Namespace,
+		Name:            m.Name,
+		UID:             oem.NullableString(m.VM.UID),
+		RunStrategy:     oem.NullableString(m.VM.RunStrategy),
+		PrintableStatus: oem.NullableString(m.VM.PrintableStatus),
+		RestartRequired: m.VM.Conditions.IsTrue("RestartRequired"),
+		Instancetype:    oem.NullableString(m.VM.Instancetype),
+		Preference:      oem.NullableString(m.VM.Preference),
+		ControlPlane:    oem.NullableString(m.VM.Labels[markers.Cluster]),
 	}
 	for _, packed := range m.VM.Conditions {
 		c := packed.Unpack()
-		p.Conditions = append(p.Conditions, redfish.PlatformCondition{Type: c.Kind, Status: c.Status, Reason: c.Reason, Message: c.Message})
+		p.Conditions = append(p.Conditions, oem.Condition{
+			Type: c.Kind, Status: c.Status, Reason: oem.NullableString(c.Reason), Message: oem.NullableString(c.Message),
+		})
 	}
 	if m.VMI != nil {
-		p.Node, p.InstanceUID, p.Phase, p.GuestOS = m.VMI.Node, m.VMI.UID, m.VMI.Phase, m.VMI.GuestOS
+		p.Node = oem.NullableString(m.VMI.Node)
+		p.InstanceUID = oem.NullableString(m.VMI.UID)
+		p.Phase = oem.NullableString(m.VMI.Phase)
+		p.GuestOS = oem.NullableString(m.VMI.GuestOS)
 		p.GuestAgent = m.VMI.Conditions.IsTrue("AgentConnected")
 	}
 	return p

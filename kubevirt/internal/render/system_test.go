@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 func emptyDevice(device redfish.MediaID) redfish.VirtualMedia {
@@ -43,7 +44,7 @@ func TestStoppedVMIsRenderedFromItsTemplate(t *testing.T) {
 		},
 		Media:     []redfish.VirtualMedia{emptyDevice(redfish.MediaCd), emptyDevice(redfish.MediaUSB)},
 		VirtualCD: redfish.VirtualCD{Drive: markers.CdDisk},
-		KubeVirt:  redfish.KubeVirt{Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
+		KubeVirt:  oem.System{Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Halted", PrintableStatus: "Stopped", LosesBootEntries: true},
 	}
 	want.KubeVirt.Report = s.KubeVirt.Report // see risk_test.go
 	require.Equal(t, want, s)
@@ -81,10 +82,10 @@ func TestRunningVMIsRenderedFromItsVMI(t *testing.T) {
 	}, s.Interfaces)
 	require.Equal(t, []int64{12 * modeltest.GiB, modeltest.GiB, modeltest.MiB},
 		[]int64{s.Disks[0].CapacityBytes, s.Disks[1].CapacityBytes, s.Disks[2].CapacityBytes})
-	require.Equal(t, redfish.KubeVirt{
+	require.Equal(t, oem.System{
 		Namespace: "cp1", Name: "node-0", UID: "vm-1", RunStrategy: "Always", RestartRequired: true, Node: "host-1", InstanceUID: "vmi-1", Phase: "Running",
 		LosesBootEntries: true, Report: s.KubeVirt.Report,
-		GuestAgent: true, GuestOS: "Fedora Linux 44", Conditions: []redfish.PlatformCondition{{Type: "RestartRequired", Status: "True"}},
+		GuestAgent: true, GuestOS: "Fedora Linux 44", Conditions: []oem.Condition{{Type: "RestartRequired", Status: "True"}},
 	}, s.KubeVirt)
 }
 
@@ -155,7 +156,7 @@ func TestUnexpandedInstancetypeHidesCPUAndMemory(t *testing.T) {
 	require.Zero(t, unexpanded.MemoryMiB)
 	require.Len(t, unexpanded.Interfaces, 3, "devices do not depend on the instance type")
 	require.Len(t, unexpanded.Disks, 3)
-	require.Equal(t, "VirtualMachineInstancetype/u1", unexpanded.KubeVirt.Instancetype)
+	require.EqualValues(t, "VirtualMachineInstancetype/u1", unexpanded.KubeVirt.Instancetype)
 
 	expanded := withInstancetype("ended")
 	expanded.Expanded, expanded.ExpandedFor = &model.Hardware{

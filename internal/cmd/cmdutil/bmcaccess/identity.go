@@ -8,10 +8,9 @@ import (
 	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 var (
@@ -24,13 +23,7 @@ var (
 // evidence is the part of a ComputerSystem that says which VM it is, and what a change would do. A copy of a VM keeps all
 // but the UID, also its firmware UUID.
 type evidence struct {
-	Oem struct {
-		KubeVirt struct {
-			client.ObjectKey
-			UID types.UID
-			risk.Report
-		}
-	}
+	Oem oem.Object[oem.System]
 }
 
 // checkComplete is the one home of the rule that nothing is changed through a server that does not publish risks. A
@@ -54,10 +47,11 @@ func (e *evidence) checkComplete() error {
 func (a *Access) compare(system evidence) error {
 	vm := system.Oem.KubeVirt
 	// A server may take the ID for a bare name, and another VM may have the name NAMESPACE.NAME.
-	if vm.Name != "" && vm.ObjectKey != client.ObjectKeyFromObject(a.target.VM) {
+	hasOtherName := vm.Namespace != a.target.VM.Namespace || vm.Name != a.target.VM.Name
+	if vm.Name != "" && hasOtherName {
 		return a.notExposed()
 	}
-	if vm.UID != "" && vm.UID != a.target.VM.UID {
+	if vm.UID != "" && types.UID(vm.UID) != a.target.VM.UID {
 		return fmt.Errorf("%w: %s serves another cluster, or the VM has just been recreated", ErrOtherVM, a.Address.Service)
 	}
 	a.matched.Store(true)

@@ -15,6 +15,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // ErrNeedsKubernetes completes a sentence about what cannot be done with BMC credentials alone.
@@ -31,13 +32,7 @@ const pageSize = 500
 
 // system has what selecting VMs through Redfish needs of a ComputerSystem.
 type system struct {
-	Oem struct {
-		KubeVirt struct {
-			Namespace, Name, ControlPlane string
-			UID                           types.UID
-			Member                        struct{ Members int }
-		}
-	}
+	Oem oem.Object[oem.System]
 }
 
 const systemFields = "Members/Oem/KubeVirt/Namespace,Members/Oem/KubeVirt/Name,Members/Oem/KubeVirt/UID," +
@@ -45,7 +40,7 @@ const systemFields = "Members/Oem/KubeVirt/Namespace,Members/Oem/KubeVirt/Name,M
 
 func (s system) target() Target {
 	vm := s.Oem.KubeVirt
-	return Target{VM: &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: vm.Name, UID: vm.UID}}}
+	return Target{VM: &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: vm.Namespace, Name: vm.Name, UID: types.UID(vm.UID)}}}
 }
 
 // selectSystems is [Finder.Select] without Kubernetes.
@@ -72,9 +67,9 @@ func (f *Finder) SelectMembers(ctx context.Context, namespace, plane string) (ta
 	}
 	systems, err := f.listSystems(ctx, namespace)
 	for _, s := range systems {
-		if vm := s.Oem.KubeVirt; vm.ControlPlane == plane {
+		if vm := s.Oem.KubeVirt; string(vm.ControlPlane) == plane {
 			targets = append(targets, s.target())
-			size = max(size, vm.Member.Members)
+			size = max(size, vm.ControlPlaneSize())
 		}
 	}
 	return targets, size, err

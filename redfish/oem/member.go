@@ -1,4 +1,4 @@
-package redfish
+package oem
 
 // Member describes a VM's part in its control plane. Callers with different grants share it, so it names no other VM.
 type Member struct {
@@ -9,11 +9,11 @@ type Member struct {
 	Members, HealthyMembers int
 	Quorum                  Quorum
 	// Maintenance is a sentence about planned work that affects the member, or "".
-	Maintenance string
+	Maintenance NullableString
 	// MayHoldData is false only if the disks are known to be blank, or in their first installation.
 	MayHoldData bool
 	// DisruptionWarning says why the member should not be stopped, restarted or paused now, or is "".
-	DisruptionWarning string
+	DisruptionWarning NullableString
 }
 
 // Quorum says whether a majority of a control plane's members works.

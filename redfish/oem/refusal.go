@@ -1,0 +1,12 @@
+package oem
+
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+
+// Refusal is Oem.KubeVirt of an error's first message. It has the parts that a client shows to a person.
+type Refusal struct {
+	ODataType string `json:"@odata.type"`
+	// Detail lacks the registry's sentence. With RemedyID it also lacks the remedy, which is then in Remedy.
+	Detail   string
+	RemedyID remedy.ID `json:"RemedyId,omitempty"`
+	Remedy   string    `json:",omitempty"`
+}
