@@ -19,21 +19,21 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 	}
 	b := s.backend
 	var image media.BootCheck
-	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+	return b.client.Retry(ctx, m, func(m *model.Machine) error {
 		if m.VMLagsVMI() { // a VMI that is already starting must not consume the override
 			if m = b.client.AwaitChange(ctx, m); !m.IsVM(s.VM.UID) {
-				return false, redfish.ErrNotFound
+				return redfish.ErrNotFound
 			}
 		}
 		resolved, err := change.Resolve(render.Settings(m))
 		if err != nil {
-			return false, err
+			return err
 		}
 		patch, err := b.planChange(ctx, b.store.WithDiskHistory(m), resolved, &image)
 		if err != nil {
-			return false, err
+			return err
 		}
-		return b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
+		return b.client.ClassifyError(plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
 	})
 }
 
@@ -46,8 +46,7 @@ func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfi
 	var caps model.Capabilities
 	if plan.AffectsBoot(change) {
 		if caps, err = b.client.Capabilities(ctx, m); err != nil {
-			_, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.PatchTemplate}, err)
-			return plan.Patch{}, rejection
+			return plan.Patch{}, b.client.ClassifyError(plan.Call{Verb: plan.PatchTemplate}, err)
 		}
 	}
 	patch, err := plan.ConfigureWithCD(m, change, cd, caps)

@@ -31,11 +31,10 @@ func (b *Backend) migrateLegacyNow(ctx context.Context, m *model.Machine, reset 
 			m = b.store.Get(m.Key)
 			continue
 		}
-		retry, rejection := b.client.ClassifyError(m, plan.Call{Verb: plan.Annotate}, err)
-		if !retry {
-			return nil, rejection
+		if lastErr = b.client.ClassifyError(plan.Call{Verb: plan.Annotate}, err); !apply.IsRetryable(lastErr) {
+			return nil, lastErr
 		}
-		lastErr, m = rejection, b.client.AwaitChange(ctx, m)
+		m = b.client.AwaitChange(ctx, m)
 	}
 	return nil, lastErr
 }

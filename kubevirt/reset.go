@@ -54,19 +54,19 @@ func (b *Backend) retryReset(ctx context.Context, initial *model.Machine, resetT
 		return "", redfish.ErrNotFound
 	}
 	id := b.NewID()
-	err = b.client.Retry(ctx, initial, func(m *model.Machine) (retry bool, err error) {
+	err = b.client.Retry(ctx, initial, func(m *model.Machine) error {
 		if m = b.catchUp(ctx, m, resetType); !m.IsVM(initial.VM.UID) {
-			return false, redfish.ErrNotFound
+			return redfish.ErrNotFound
 		}
 		if isRestartType(resetType) && hasRestarted(initial, m) {
-			return false, nil
+			return nil
 		}
-		p, retry, err := b.client.ExecuteReset(ctx, m, resetType, b.resetInput(ctx, m, id))
+		p, err := b.client.ExecuteReset(ctx, m, resetType, b.resetInput(ctx, m, id))
 		if err != nil {
-			return retry, err
+			return err
 		}
 		task = b.awaitPlan(ctx, m, p)
-		return false, nil
+		return nil
 	})
 	return task, err
 }

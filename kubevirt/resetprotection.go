@@ -110,8 +110,8 @@ func (s *system) beginReset(ctx context.Context, request resetRequest) (_ allowe
 		if err := s.enforceProtection(count, request); err != nil {
 			return allowedReset{}, err
 		}
-		reset, retry, claimErr := s.takeTurn(ctx, count, request)
-		if err = claimErr; retry {
+		var reset allowedReset
+		if reset, err = s.takeTurn(ctx, count, request); apply.IsRetryable(err) {
 			continue
 		}
 		if err == nil {
@@ -122,28 +122,29 @@ func (s *system) beginReset(ctx context.Context, request resetRequest) (_ allowe
 	return allowedReset{}, apply.Contended(err)
 }
 
-// takeTurn orders a reset that the count allows among concurrent ones. After a retry the members must be counted again.
-func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRequest) (_ allowedReset, retry bool, err error) {
+var errOtherResetPending = errors.New("another member's reset does not show yet")
+
+// takeTurn orders a reset that the count allows among concurrent ones. After a retryable error the members must be counted again.
+func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRequest) (allowedReset, error) {
 	b := s.backend
 	m := count.member
 	if !request.mayBeRefused(m) {
-		return allowedReset{machine: m, count: count}, false, nil
+		return allowedReset{machine: m, count: count}, nil
 	}
 	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting or evicted.
 	if count.claimed != nil && m.Protection() == model.ProtectionDefault {
 		ctx, cancel := context.WithTimeout(ctx, liveReadAfter)
 		defer cancel()
 		b.store.Await(ctx, count.claimed.Key, func(other *model.Machine) bool { return !other.HasVM() || !other.IsVoting() })
-		return allowedReset{}, true, nil
+		return allowedReset{}, apply.Retryable(errOtherResetPending)
 	}
 	if !count.needsClaim() {
-		return allowedReset{machine: m, count: count}, false, nil
+		return allowedReset{machine: m, count: count}, nil
 	}
 	value := record.ResetClaim(m.VMI.UID, b.Now().Add(record.ResetClaimTTL))
 	claim := &resetClaim{backend: b, on: count.claimHolder.Machine, member: m.Key, value: value}
-	err = b.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
-	retry, err = b.client.ClassifyError(claim.on, plan.Call{Verb: plan.Annotate}, err)
-	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, retry, err
+	err := b.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
+	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, b.client.ClassifyError(plan.Call{Verb: plan.Annotate}, err)
 }
 
 // checkReset returns the warning or the refusal that the reset of the live machine would get now. It claims nothing.

@@ -48,15 +48,15 @@ func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
 		return err
 	}
 	b := s.backend
-	err = b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+	err = b.client.Retry(ctx, m, func(m *model.Machine) error {
 		patch := b.media.EjectPatch(ctx, m, device)
 		if patch.IsEmpty() {
-			return false, nil
+			return nil
 		}
 		if err := plan.CheckMutable(m, device); err != nil {
-			return false, err
+			return err
 		}
-		return b.client.ClassifyError(m, plan.Call{}, b.client.PatchVM(ctx, m, patch))
+		return b.client.ClassifyError(plan.Call{}, b.client.PatchVM(ctx, m, patch))
 	})
 	if err == nil && device == redfish.MediaCd {
 		b.awaitEffect(ctx, m, hasNothingToUndo) // a VMI that is starting keeps the image until then
@@ -71,15 +71,15 @@ func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify
 		return err
 	}
 	b := s.backend
-	return b.client.Retry(ctx, m, func(m *model.Machine) (bool, error) {
+	return b.client.Retry(ctx, m, func(m *model.Machine) error {
 		if err := plan.CheckMutable(m, device); err != nil {
-			return false, err
+			return err
 		}
 		medium := m.Medium(device)
 		if medium == nil {
 			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
 		}
-		return b.client.ClassifyError(m, plan.Call{}, b.media.SetMedium(ctx, m, device, medium.WithVerifySetting(verify)))
+		return b.client.ClassifyError(plan.Call{}, b.media.SetMedium(ctx, m, device, medium.WithVerifySetting(verify)))
 	})
 }
 

@@ -106,8 +106,8 @@ func TestFailedCallsAreClassified(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := newTestClient(t, "http://localhost", nil)
 			m, call := modeltest.Machine(cmp.Or(tc.run, model.Always), "running"), plan.Call{Verb: tc.verb}
-			retry, err := c.ClassifyError(m, call, c.observeResult(m, call, tc.err))
-			require.Equal(t, tc.retry, retry)
+			err := c.ClassifyError(call, c.observeResult(m, call, tc.err))
+			require.Equal(t, tc.retry, IsRetryable(err))
 			for _, r := range []kubeapi.Permission{kubeapi.StartVMs, kubeapi.StopVMs, kubeapi.RestartVMs, kubeapi.DeletePods} {
 				require.Equal(t, r != tc.denied, c.Permissions.ShouldTry(r, "cp1"), string(r))
 			}
@@ -134,9 +134,8 @@ func TestStopByPodDeletionFailsWithoutAPod(t *testing.T) {
 	m := modeltest.Machine(model.Once, "running")
 	c := newTestClient(t, server.URL, m)
 	failed, err := c.Execute(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher}})
-	retry, _ := c.ClassifyError(m, failed, err)
 	require.ErrorContains(t, err, "the VMI has no pod")
-	require.True(t, retry)
+	require.True(t, IsRetryable(c.ClassifyError(failed, err)))
 	_, err = c.Execute(t.Context(), m, []plan.Call{{Verb: plan.DeleteLauncher, Optional: true}})
 	require.NoError(t, err)
 }

@@ -112,28 +112,34 @@ func (c *Client) deleteLauncher(ctx context.Context, m *model.Machine, optional 
 	return nil
 }
 
-// ClassifyError converts the error of a call to one for the client. retry says whether to plan again.
-func (c *Client) ClassifyError(m *model.Machine, call plan.Call, err error) (retry bool, rejection error) {
+// ClassifyError converts the error of a call to one for the client, which is [Retryable] if another plan may succeed.
+func (c *Client) ClassifyError(call plan.Call, err error) error {
+	_, hasFallback := optionalPermissions[call.Verb]
 	switch {
 	case err == nil:
-		return false, nil
+		return nil
+	case kubeapi.IsRBACDenied(err) && hasFallback:
+		return Retryable(kubeapi.Denied(err))
 	case kubeapi.IsRBACDenied(err):
-		_, hasFallback := optionalPermissions[call.Verb]
-		return hasFallback, kubeapi.Denied(err)
+		return kubeapi.Denied(err)
 	case kubeapi.IsTemporary(err):
-		return false, kubeapi.Temporary(err)
+		return kubeapi.Temporary(err)
 	case kubeapi.IsPermanent(err):
-		return c.CorrectCapabilities(err), kubeapi.Rejected("KubeVirt rejected the request", err)
+		rejection := kubeapi.Rejected("KubeVirt rejected the request", err)
+		if c.CorrectCapabilities(err) {
+			return Retryable(rejection)
+		}
+		return rejection
 	case kubeapi.IsStateConflict(err):
-		return true, kubeapi.Rejected("KubeVirt rejected the request in the VM's current state", err)
+		return Retryable(kubeapi.Rejected("KubeVirt rejected the request in the VM's current state", err))
 	case kubeapi.IsConflict(err):
-		return true, Contended(err)
+		return Retryable(Contended(err))
 	case apierrors.IsNotFound(err) && (call.Verb == plan.Pause || call.Verb == plan.Unpause):
-		return true, &redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err}
+		return Retryable(&redfish.Refusal{Kind: redfish.ErrConflict, Reason: "The VM is not running.", Err: err})
 	case apierrors.IsNotFound(err):
-		return false, redfish.ErrNotFound
+		return redfish.ErrNotFound
 	default:
-		return false, kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), err)
+		return kubeapi.Unavailable(kubeapi.WriteFailureReason(err, "The Kubernetes API server did not perform the action."), err)
 	}
 }
 

@@ -16,25 +16,25 @@ import (
 )
 
 // ExecuteReset plans a reset and makes its calls. If the cluster refuses one, it plans again without that kind of call,
-// until a plan succeeds or no other is left. After a failure, retry says whether to begin again.
-func (c *Client) ExecuteReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType, in plan.ResetInput) (p plan.Plan, retry bool, err error) {
+// until a plan succeeds or no other is left. After a [Retryable] error, the caller begins again.
+func (c *Client) ExecuteReset(ctx context.Context, m *model.Machine, resetType redfish.ResetType, in plan.ResetInput) (p plan.Plan, err error) {
 	var refusal error
 	for {
 		p = plan.Reset(m, resetType, in)
 		switch {
 		case p.Postponement != "":
-			return p, false, kubeapi.Postponed(p.Postponement, refusal)
+			return p, kubeapi.Postponed(p.Postponement, refusal)
 		case p.Rejection != "":
-			return p, false, plan.Conflict(p.Rejection)
+			return p, plan.Conflict(p.Rejection)
 		case p.Uses(in.Refused...):
-			return p, false, refusal
+			return p, refusal
 		}
-		failed, retry, err := c.executePlan(ctx, m, p)
+		failed, err := c.executePlan(ctx, m, p)
 		if err == nil && plan.IsForced(resetType) && len(in.Refused) > 0 && !p.Forces() {
 			c.Store.SetForceRefused(m)
 		}
-		if retry || !allowsFallback(resetType, failed, err) {
-			return p, retry, err
+		if IsRetryable(err) || !allowsFallback(resetType, failed, err) {
+			return p, err
 		}
 		if refusal == nil || errors.Is(err, kubeapi.ErrPostponed) { // a client that waits will then succeed
 			refusal = err
@@ -42,7 +42,7 @@ func (c *Client) ExecuteReset(ctx context.Context, m *model.Machine, resetType r
 		in.Refused = append(in.Refused, failed.Verb)
 		in.Now = c.Now()
 		if m, err = c.ReadLive(ctx, m); err != nil { // a refused subresource call can have changed the VMI
-			return p, false, err
+			return p, err
 		}
 	}
 }
@@ -58,18 +58,16 @@ func allowsFallback(resetType redfish.ResetType, failed plan.Call, err error) bo
 }
 
 // executePlan makes the calls of a reset. It does not prepare a stop that a dry run shows to be refused.
-func (c *Client) executePlan(ctx context.Context, m *model.Machine, p plan.Plan) (failed plan.Call, retry bool, err error) {
+func (c *Client) executePlan(ctx context.Context, m *model.Machine, p plan.Plan) (failed plan.Call, err error) {
 	i := slices.IndexFunc(p.Calls, func(call plan.Call) bool { return call.NewStrategy(m) == model.Halted })
 	if i > 0 {
 		_, err = c.DryRun(ctx, m, plan.StrategyOps(m, model.Halted))
 	}
 	if err != nil && !kubeapi.IsRBACDenied(err) { // virt-api has permissions of its own
-		retry, err = c.ClassifyError(m, plan.Call{Verb: plan.SetStrategy}, err)
-		return p.Calls[i], retry, err
+		return p.Calls[i], c.ClassifyError(plan.Call{Verb: plan.SetStrategy}, err)
 	}
 	failed, err = c.Execute(ctx, m, p.Calls)
-	retry, err = c.ClassifyError(m, failed, err)
-	return failed, retry, err
+	return failed, c.ClassifyError(failed, err)
 }
 
 // deletionWait is how long virt-controller is given to act on a stop request.

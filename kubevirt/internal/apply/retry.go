@@ -22,15 +22,33 @@ func Contended(cause error) error {
 	return kubeapi.Unavailable("Other writers keep changing the VM. Retry the request.", cause)
 }
 
-// Retry runs attempt on m, and on newer versions of the same VM for as long as it asks for a retry. A conflict in the
+// retryableError is the error of an attempt that may succeed if it is planned again.
+type retryableError struct{ error }
+
+func (e retryableError) Unwrap() error { return e.error }
+
+// Retryable marks err, which must not be nil, as a reason to plan the change again. The client gets err if no attempt is left.
+func Retryable(err error) error { return retryableError{err} }
+
+// RetryableIfConflict marks the API server's error if another writer has caused it. err may be nil.
+func RetryableIfConflict(err error) error {
+	if err != nil && kubeapi.IsConflict(err) {
+		return Retryable(err)
+	}
+	return err
+}
+
+// IsRetryable reports whether err, which may be nil, asks for another attempt.
+func IsRetryable(err error) bool { return errors.As(err, new(retryableError)) }
+
+// Retry runs attempt on m, and on newer versions of the same VM for as long as its error is [Retryable]. A conflict in the
 // last attempt is returned only if the VM has not changed since. Otherwise it says nothing about the current state, and
 // the client is asked to retry.
-func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) (retry bool, err error)) (err error) {
+func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) error) (err error) {
 	uid := m.VM.UID
 	var attempted *model.Machine
 	for range MaxAttempts {
-		var retry bool
-		if retry, err = attempt(m); !retry {
+		if err = attempt(m); !IsRetryable(err) {
 			return err
 		}
 		attempted = m

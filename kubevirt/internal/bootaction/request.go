@@ -34,17 +34,17 @@ type Request struct {
 // Begin checks a request against the live machine and stores it on the VM, from where the reconciler continues. It returns
 // the task, or "" for a dry run.
 func (r *Runner) Begin(ctx context.Context, m *model.Machine, request *Request) (task redfish.TaskID, err error) {
-	err = r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	err = r.Retry(ctx, m, func(m *model.Machine) (err error) {
 		action := m.BootAction()
 		if !request.repeats(action) {
-			action, retry, err = r.store(ctx, m, request)
+			action, err = r.store(ctx, m, request)
 		} else if request.DryRun { // the running action does not record whether its image was checked
 			err = r.Media.CheckBootable(ctx, m, &request.BootRequest)
 		}
 		if err == nil && !request.DryRun {
 			task = m.TaskID(action.ID)
 		}
-		return retry, err
+		return err
 	})
 	return task, err
 }
@@ -62,26 +62,24 @@ func (request *Request) repeats(a *model.BootAction) bool {
 }
 
 // store replaces an action that is still importing, since that has changed nothing.
-func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) (action *model.BootAction, retry bool, err error) {
+func (r *Runner) store(ctx context.Context, m *model.Machine, request *Request) (*model.BootAction, error) {
 	image, err := r.check(ctx, m, request)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	action = model.NewBootAction(m, r.NewID(), image.Medium(m))
+	action := model.NewBootAction(m, r.NewID(), image.Medium(m))
 	action.Reset = request.Reset
 	action.OverwriteData = request.OverwriteData
 	action.Accepted = request.Accepted
 	action.Blank = r.isBlank(ctx, m)
 	if err := r.dryRunApply(ctx, m, action); err != nil || request.DryRun {
-		retry, err = r.ClassifyError(m, plan.Call{}, err)
-		return action, retry, err
+		return action, r.ClassifyError(plan.Call{}, err)
 	}
-	if retry, err := image.StoreCredentials(ctx, m, action.Medium); err != nil {
-		return nil, retry, err
+	if err := image.StoreCredentials(ctx, m, action.Medium); err != nil {
+		return nil, err
 	}
 	failed, err := r.Execute(ctx, m, []plan.Call{plan.BeginBootAction(m, action)})
-	retry, err = r.ClassifyError(m, failed, err)
-	return action, retry, err
+	return action, r.ClassifyError(failed, err)
 }
 
 // check returns an error if the VM, its control plane or the image rule the action out.
@@ -135,15 +133,15 @@ func (r *Runner) dryRunApply(ctx context.Context, m *model.Machine, action *mode
 
 // Cancel ends the live machine's action or, if that has been applied, has the reconciler undo it.
 func (r *Runner) Cancel(ctx context.Context, m *model.Machine, id redfish.TaskID) error {
-	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	return r.Retry(ctx, m, func(m *model.Machine) error {
 		action := m.BootAction()
 		if action == nil || m.TaskID(action.ID) != id {
-			return false, plan.Conflict("Only a task of " + bootimage.Action + " can be cancelled. EjectMedia ends an import, and ForceOff a power-on.")
+			return plan.Conflict("Only a task of " + bootimage.Action + " can be cancelled. EjectMedia ends an import, and ForceOff a power-on.")
 		}
 		if !action.IsRunning() {
-			return false, nil
+			return nil
 		}
 		patch := plan.StoreBootAction(m, action.AsCancelled("Cancelled by a client.", r.Now()))
-		return r.ClassifyError(m, plan.Call{}, r.PatchVM(ctx, m, patch))
+		return r.ClassifyError(plan.Call{}, r.PatchVM(ctx, m, patch))
 	})
 }

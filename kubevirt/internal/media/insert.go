@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -205,38 +206,38 @@ func (in *insertion) numbered(m *model.Machine) model.Medium {
 // write stores the medium on the VM, from where the reconciler continues. Each attempt classifies the request again, because
 // another one may have inserted the image meanwhile, and a second import would take the disc from the guest.
 func (in *insertion) write(ctx context.Context) (task redfish.TaskID, err error) {
-	err = in.r.Retry(ctx, in.m, func(m *model.Machine) (retry bool, err error) {
+	err = in.r.Retry(ctx, in.m, func(m *model.Machine) error {
 		if err := plan.CheckMutable(m, in.device); err != nil {
-			return false, err
+			return err
 		}
 		if reason := m.AttachBlocker(); reason != "" {
-			return false, plan.Conflict(reason)
+			return plan.Conflict(reason)
 		}
 		kind, volume, err := in.classify(ctx, m)
 		if err != nil || in.isSatisfied(m, kind, volume) {
-			return false, err
+			return err
 		}
 		var done bool
 		if task, done, err = in.earlyResult(m, kind); done {
-			return false, err
+			return err
 		}
 		next := in.numbered(m)
-		if retry, err := in.createVolumeEarly(ctx, m, &next); err != nil {
-			return retry, err
+		if err := in.createVolumeEarly(ctx, m, &next); err != nil {
+			return err
 		}
 		if err = in.r.SetMedium(ctx, m, in.device, &next); err == nil {
 			task = m.TaskID(next.ID)
 		}
-		return in.r.ClassifyError(m, plan.Call{}, err)
+		return in.r.ClassifyError(plan.Call{}, err)
 	})
 	return task, err
 }
 
 // createVolumeEarly creates the volume during the request if there are credentials, which go into a Secret that the
 // volume owns.
-func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, next *model.Medium) (retry bool, err error) {
+func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, next *model.Medium) error {
 	if in.UserName == "" {
-		return false, nil
+		return nil
 	}
 	*next = *next.AsExclusive() // the shared volume may exist already
 	created, err := in.r.createVolume(ctx, m, in.device, in.forCDI(next), next.Size)
@@ -247,15 +248,17 @@ func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, ne
 	}
 	switch refusal := refusalOf(err); {
 	case err == nil, refusal != nil:
-		return false, refusal
+		return refusal
 	case kubeapi.IsTemporary(err):
-		return false, kubeapi.Temporary(err)
+		return kubeapi.Temporary(err)
 	case errors.Is(err, errImportLimit):
-		return false, kubeapi.Unavailable("The namespace has reached its limit of concurrent imports. Retry later.", nil)
-	default:
-		retry = apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err)
-		return retry, kubeapi.Unavailable("The image was not inserted: the Kubernetes API server did not create its volume.", err)
+		return kubeapi.Unavailable("The namespace has reached its limit of concurrent imports. Retry later.", nil)
 	}
+	failure := kubeapi.Unavailable("The image was not inserted: the Kubernetes API server did not create its volume.", err)
+	if apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err) {
+		return apply.Retryable(failure)
+	}
+	return failure
 }
 
 // SetMedium writes the device's annotation and the resulting template changes in one patch.

@@ -50,18 +50,18 @@ func (r *Reconciler) retryImport(ctx context.Context, m *model.Machine, device r
 	if err := in.prepareRetry(ctx, old); err != nil {
 		return err
 	}
-	return r.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	return r.Retry(ctx, m, func(m *model.Machine) error {
 		if m.Medium(device).String() != old.String() {
-			return false, nil
+			return nil
 		}
 		if err := plan.CheckMutable(m, device); err != nil {
-			return false, err
+			return err
 		}
 		next := in.numbered(m)
 		next.HTTPBoot = old.HTTPBoot
 		next.Once = old.Once
 		next.Installing = old.Installing
-		return r.ClassifyError(m, plan.Call{}, r.SetMedium(ctx, m, device, &next))
+		return r.ClassifyError(plan.Call{}, r.SetMedium(ctx, m, device, &next))
 	})
 }
 

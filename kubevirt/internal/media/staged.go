@@ -66,7 +66,7 @@ func (s StagedImage) Medium(m *model.Machine) *model.Medium {
 }
 
 // StoreCredentials creates the medium's volume and Secret if its source needs a login, which only the request knows.
-func (s StagedImage) StoreCredentials(ctx context.Context, m *model.Machine, medium *model.Medium) (retry bool, err error) {
+func (s StagedImage) StoreCredentials(ctx context.Context, m *model.Machine, medium *model.Medium) error {
 	return s.in.createVolumeEarly(ctx, m.WithStaged(medium), medium)
 }
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 )
@@ -33,12 +33,11 @@ func (f *follower) handleImage(ctx context.Context, image bootlog.Image) error {
 	if !f.isWanted(m) {
 		return nil
 	}
-	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	return f.Retry(ctx, m, func(m *model.Machine) error {
 		patch := plan.RecordImage(m, image)
 		if !f.isWanted(m) || patch.IsEmpty() {
-			return false, nil
+			return nil
 		}
-		err = f.PatchVM(ctx, m, patch)
-		return err != nil && kubeapi.IsConflict(err), err
+		return apply.RetryableIfConflict(f.PatchVM(ctx, m, patch))
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -34,12 +35,12 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	if patch, _ := plan.RecordBoot(m, boot); patch.IsEmpty() {
 		return nil
 	}
-	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
-		if m, err = f.ReadLive(ctx, m); err != nil || !f.isWanted(m) {
-			return false, err
+	return f.Retry(ctx, m, func(m *model.Machine) error {
+		m, err := f.ReadLive(ctx, m)
+		if err != nil || !f.isWanted(m) {
+			return err
 		}
-		err = f.recordAndRestart(ctx, m, boot)
-		return err != nil && kubeapi.IsConflict(err), err
+		return apply.RetryableIfConflict(f.recordAndRestart(ctx, m, boot))
 	})
 }
 
@@ -133,14 +134,15 @@ func (f *follower) forceRestart(ctx context.Context) error {
 	if !m.HasVM() {
 		return nil
 	}
-	return f.Retry(ctx, m, func(m *model.Machine) (retry bool, err error) {
+	return f.Retry(ctx, m, func(m *model.Machine) error {
 		if !f.isWanted(m) {
-			return false, nil
+			return nil
 		}
-		if _, retry, err = f.ExecuteReset(ctx, m, redfish.ResetForceRestart, f.ResetInput(ctx, m)); err == nil {
+		_, err := f.ExecuteReset(ctx, m, redfish.ResetForceRestart, f.ResetInput(ctx, m))
+		if err == nil {
 			f.reportRestart(m)
 		}
-		return retry, err
+		return err
 	})
 }
 
