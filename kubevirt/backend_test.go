@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -29,9 +30,9 @@ func TestTasksAreListedOnlyForVisibleVMs(t *testing.T) {
 		return vm
 	}
 	old := modeltest.VM("cp1", "old", 1)
-	old.Annotations.PowerOn = modeltest.PendingStart("x").WithOutcome(record.StartDone, "", modeltest.Noon.Add(-time.Hour-1)).String()
+	old.Annotations.PowerOn = modeltest.PendingStart("x").WithOutcome(record.StartDone, remedy.Failure{}, modeltest.Noon.Add(-time.Hour-1)).String()
 	recent := modeltest.VM("cp1", "recent", 1)
-	recent.Annotations.PowerOn = modeltest.PendingStart("y").WithOutcome(record.StartFailed, "exceeded quota", modeltest.Noon.Add(-time.Hour)).String()
+	recent.Annotations.PowerOn = modeltest.PendingStart("y").WithOutcome(record.StartFailed, remedy.Without("exceeded quota"), modeltest.Noon.Add(-time.Hour)).String()
 	s := newStore([]auth.Chassis{{Name: "one", Namespace: "cp1"}, {Name: "two", Namespace: "cp2"}},
 		withPendingStart("cp1", "b", "2"), withPendingStart("cp1", "a", "1"), withPendingStart("cp2", "a", "3"), modeltest.VM("cp1", "idle", 1), old, recent)
 	s.SetSynced("cp1", true)

@@ -7,6 +7,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
@@ -141,9 +142,9 @@ func (b *Backend) takeStepOrGiveUp(ctx context.Context, m *model.Machine, step p
 	refusal, isOurs := errors.AsType[*redfish.Refusal](err)
 	switch {
 	case isOurs && errors.Is(err, redfish.ErrConflict):
-		return b.takeStep(ctx, m, step.OnRefusal(refusal.Reason))
+		return b.takeStep(ctx, m, step.OnRefusal(refusal.Failure()))
 	case kubeapi.IsPermanent(err):
-		return b.takeStep(ctx, m, step.OnRefusal("The cluster rejected the change of the VM: "+kubeapi.StatusMessage(err)))
+		return b.takeStep(ctx, m, step.OnRefusal(remedy.Without("The cluster rejected the change of the VM: "+kubeapi.StatusMessage(err))))
 	default:
 		return err
 	}

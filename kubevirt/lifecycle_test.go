@@ -370,7 +370,7 @@ func TestHoldDoesNotStartAVMWhoseStartHasFailed(t *testing.T) {
 
 	f.clock.expireTimeouts(f.Backend)
 
-	f.requireOutcome(t, task, redfish.TaskException, model.ImportFailedPrefix)
+	f.requireOutcome(t, task, redfish.TaskException, "The import of the image failed: ")
 	require.Equal(t, redfish.BootOnce, f.requireOffForGood(t).Override().Enabled)
 }
 

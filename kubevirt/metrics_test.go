@@ -14,6 +14,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -63,7 +64,7 @@ func TestGaugesCountImportsAndPendingStarts(t *testing.T) {
 	old.Since = modeltest.Noon.Add(-9 * time.Minute)
 	b.cacheVM("cp1", "old", old, start)
 	b.cacheVM("cp1", "new", modeltest.Medium("importing"), nil)
-	b.cacheVM("cp1", "failed", modeltest.Medium("failed"), start.WithOutcome(record.StartFailed, "", modeltest.Noon))
+	b.cacheVM("cp1", "failed", modeltest.Medium("failed"), start.WithOutcome(record.StartFailed, remedy.Failure{}, modeltest.Noon))
 	b.cacheVM("cp1", "ejected", modeltest.Medium("failed").AsEjected(modeltest.Noon), nil)
 	b.cacheVM("cp1", "cancelled", modeltest.Medium("importing").AsEjected(modeltest.Noon), nil)
 	b.cacheVM("cp1", "ready", modeltest.Medium("importing").AsAttached(false, modeltest.Noon), nil)

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -87,7 +88,7 @@ func TestRejectedPendingStartFails(t *testing.T) {
 			return http.StatusUnprocessableEntity, apitest.StatusJSON(422, metav1.StatusReasonInvalid, "admission webhook denied the request: exceeded quota")
 		}
 		require.Contains(t, body, `\"state\":\"failed\"`)
-		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(record.StartFailed, "exceeded quota", modeltest.Noon).String())
+		return http.StatusOK, patched(modeltest.PendingStart("old").WithOutcome(record.StartFailed, remedy.Without("exceeded quota"), modeltest.Noon).String())
 	})
 	b := newUnstartedBackend(t, server.URL, m)
 	require.NoError(t, b.applyRule(t, plan.PendingStartRule, b.store.Get(m.Key)))

@@ -234,8 +234,9 @@ func (s *system) enforceProtection(count *liveCount, request resetRequest) error
 	if len(count.down) == 0 && count.quorum.Others > 0 {
 		subject = "a control plane node that is none of this control plane's VMs"
 	}
-	return plan.Conflict("Reset protection: " + subject + " is down or not known to be healthy" + s.listVisible(count.down) +
-		", so this reset could break etcd quorum. Retry when all other members are healthy. " + remedy.AcceptQuorumLoss.Text())
+	reason := "Reset protection: " + subject + " is down or not known to be healthy" + s.listVisible(count.down) +
+		", so this reset could break etcd quorum. Retry when all other members are healthy."
+	return redfish.Refuse(redfish.ErrConflict, remedy.AcceptQuorumLoss.For(reason))
 }
 
 // logRiskyReset records an allowed reset if another voter is down or about to be.

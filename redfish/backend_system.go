@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
@@ -276,6 +277,7 @@ type Task struct {
 	Started time.Time
 	Ended   time.Time // zero while it runs
 	Message string    // why it waits, or how it ended
+	Remedy  remedy.ID // follows Message; optional
 	Percent *int      // 0 to 100; nil if unknown
 	// Failed means that the task ended in an Exception.
 	Failed bool

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 )
 
 // Error is a failure sent to the client as one registry message. Err is only logged.
@@ -18,6 +19,8 @@ type Error struct {
 	Args    []string
 	// Detail is an optional explanation that precedes the registry text.
 	Detail string
+	// Remedy, unless empty, follows Detail.
+	Remedy remedy.ID
 	// Related are JSON pointers to the properties that the message is about.
 	Related []string
 	// RetryAfter is sent as Retry-After, in seconds, when not zero.
@@ -41,12 +44,21 @@ func (e *Error) Unwrap() error { return e.Err }
 type Refusal struct {
 	Kind   error // one of the Err values of this package
 	Reason string
+	Remedy remedy.ID // optional
 	Err    error
 }
 
+// Refuse returns a [Refusal] of that kind.
+func Refuse(kind error, failure remedy.Failure) error {
+	return &Refusal{Kind: kind, Reason: failure.Reason, Remedy: failure.Remedy}
+}
+
+// Failure returns what the client is told.
+func (r *Refusal) Failure() remedy.Failure { return r.Remedy.For(r.Reason) }
+
 // Error returns the text for the log.
 func (r *Refusal) Error() string {
-	text := r.Kind.Error() + ": " + r.Reason
+	text := r.Kind.Error() + ": " + r.Failure().String()
 	if r.Err != nil {
 		text = strings.TrimSuffix(text, ".") + ": " + r.Err.Error()
 	}
@@ -76,6 +88,7 @@ func asError(uri string, err error) *Error {
 	apiErr := classifyError(uri, err)
 	if refusal := (*Refusal)(nil); apiErr.Detail == "" && errors.As(err, &refusal) {
 		apiErr.Detail = refusal.Reason
+		apiErr.Remedy = refusal.Remedy
 	}
 	return apiErr
 }
@@ -128,11 +141,12 @@ func (e *Error) body() errorBody {
 func (e *Error) message() Message {
 	m := newMessage(e.Message, e.Args)
 	m.RelatedProps = e.Related
+	explanation := e.Remedy.For(e.Detail).String()
 	switch {
 	case e.Detail != "" && e.Message == MsgGeneralError:
-		m.Message = e.Detail
+		m.Message = explanation
 	case e.Detail != "":
-		m.Message = e.Detail + " " + m.Message
+		m.Message = explanation + " " + m.Message
 	}
 	return m
 }

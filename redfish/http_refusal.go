@@ -1,7 +1,6 @@
 package redfish
 
 import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -16,6 +15,6 @@ func (e *Error) refusalOem() *oem.Object[oem.Refusal] {
 	if e.Detail == "" {
 		return nil
 	}
-	cause, id := remedy.Split(e.Detail)
-	return &oem.Object[oem.Refusal]{KubeVirt: oem.Refusal{ODataType: oemType("Refusal"), Detail: cause, RemedyID: id, Remedy: id.Text()}}
+	id := e.Remedy.Known()
+	return &oem.Object[oem.Refusal]{KubeVirt: oem.Refusal{ODataType: oemType("Refusal"), Detail: e.Detail, RemedyID: id, Remedy: id.Text()}}
 }

@@ -87,7 +87,7 @@ func serveTaskMonitor(req *request) error {
 		req.sendNoContent()
 		return nil
 	}
-	return &Error{Status: http.StatusConflict, Message: MsgGeneralError, Detail: found.Message}
+	return &Error{Status: http.StatusConflict, Message: MsgGeneralError, Detail: found.Message, Remedy: found.Remedy}
 }
 
 // taskRetryAfter is short, because a pending start often takes only seconds.
@@ -156,7 +156,7 @@ func (t *Task) message() Message {
 		key = "TaskStarted"
 	}
 	return Message{
-		ODataType: schemaMessage, MessageID: taskEvents + key, Message: cmp.Or(t.Message, t.Name+": "+string(t.State)),
+		ODataType: schemaMessage, MessageID: taskEvents + key, Message: cmp.Or(t.Remedy.For(t.Message).String(), t.Name+": "+string(t.State)),
 		MessageArgs: []string{string(t.ID)}, MessageSeverity: t.health(), Resolution: "Read the system for its current state.",
 	}
 }

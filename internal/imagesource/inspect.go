@@ -55,7 +55,7 @@ func (p *Prober) InspectISO(ctx context.Context, s Source) (Inspection, error) {
 	})
 	seen.ISO, err = iso.Inspect(sectors, max(seen.Size, seen.PackedSize))
 	if defect, ok := errors.AsType[iso.Defect](err); ok {
-		return seen, &Unusable{Reason: defect.Error()}
+		return seen, new(Unusable(defect))
 	}
 	return seen, cmp.Or(err, readErr, seen.ISO.Doubt())
 }

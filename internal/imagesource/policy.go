@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 )
 
 // Policy restricts image sources. The zero value allows http and https to any host without a restricted address:
@@ -27,11 +29,11 @@ type Policy struct {
 	Key string `json:",omitempty"`
 }
 
-// Unusable is a permanent failure of a source. Reason is safe to show to clients.
-type Unusable struct{ Reason string }
+// Unusable is a permanent failure of a source.
+type Unusable remedy.Failure
 
-// Error returns the reason.
-func (e *Unusable) Error() string { return e.Reason }
+// Error returns the reason and the remedy.
+func (e *Unusable) Error() string { return remedy.Failure(*e).String() }
 
 func unusable(format string, args ...any) error {
 	return &Unusable{Reason: fmt.Sprintf(format, args...)}

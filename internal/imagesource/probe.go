@@ -181,11 +181,11 @@ func (r probeResponse) checkAuth(s Source) error {
 	case r.status != http.StatusUnauthorized:
 		return nil
 	case s.UserName == "":
-		return unusable("The source requires authentication. %s", remedy.SetImageLogin.Text())
+		return &Unusable{Reason: "The source requires authentication.", Remedy: remedy.SetImageLogin}
 	case !r.sentAuth:
 		return unusable("The source redirects to %s, which requires authentication, and a login is never passed to another host. Use the URL on that host.", r.url.Host)
 	case s.Password != "": // a client that writes back a resource it read has no password
-		return unusable("The source rejected the login. %s", remedy.CorrectImageLogin.Text())
+		return &Unusable{Reason: "The source rejected the login.", Remedy: remedy.CorrectImageLogin}
 	default:
 		return nil
 	}

@@ -125,7 +125,7 @@ func TestProbeClassifiesResponses(t *testing.T) {
 			switch {
 			case tc.wantPermanent != "":
 				require.ErrorAs(t, err, &permanent)
-				require.Contains(t, permanent.Reason, tc.wantPermanent)
+				require.Contains(t, permanent.Error(), tc.wantPermanent)
 			case tc.wantTransient:
 				require.Error(t, err)
 				require.NotErrorAs(t, err, &permanent)

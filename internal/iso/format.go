@@ -32,7 +32,7 @@ func inspectOtherFormat(head []byte) (Image, error) {
 	if isFAT(head) { // UEFI mounts it from any drive
 		return Image{lacksBIOS: true}, nil
 	}
-	return Image{}, Defect(describeOtherFormat(head))
+	return Image{}, Defect{Reason: describeOtherFormat(head)}
 }
 
 func describeOtherFormat(head []byte) string {

@@ -20,9 +20,9 @@ const (
 )
 
 // Defect says why an image cannot boot, and what to do about it.
-type Defect string
+type Defect remedy.Failure
 
-func (d Defect) Error() string { return string(d) }
+func (d Defect) Error() string { return remedy.Failure(d).String() }
 
 // Image is the result of an inspection. The zero value may boot with any firmware.
 type Image struct {
@@ -63,7 +63,7 @@ func Inspect(r io.ReaderAt, size int64) (Image, error) {
 	}
 	image := inspectBootEntries(r, readDescriptors(head))
 	if image.lacksBIOS && image.lacksUEFI {
-		return Image{}, Defect("The image is a data disc without a boot entry. Use a bootable ISO image.")
+		return Image{}, Defect{Reason: "The image is a data disc without a boot entry. Use a bootable ISO image."}
 	}
 	image.lacksSize = size <= 0
 	return image, nil
@@ -85,9 +85,9 @@ func (i Image) Doubt() error {
 func (i Image) Check(f Firmware) error {
 	switch {
 	case f == UEFI && i.lacksUEFI:
-		return Defect("The image boots only with BIOS, but the VM has UEFI. " + remedy.UseBIOS.Text())
+		return Defect{Reason: "The image boots only with BIOS, but the VM has UEFI.", Remedy: remedy.UseBIOS}
 	case f == BIOS && i.lacksBIOS:
-		return Defect("The image boots only with UEFI, but the VM has BIOS. " + remedy.UseUEFI.Text())
+		return Defect{Reason: "The image boots only with UEFI, but the VM has BIOS.", Remedy: remedy.UseUEFI}
 	default:
 		return nil
 	}
@@ -109,7 +109,7 @@ func checkComplete(head []byte, size int64) error {
 	const again = "Download or create it again."
 	primary := head[firstDescriptor*sectorSize:]
 	if len(primary) < sectorSize {
-		return Defect(fmt.Sprintf("The image is incomplete: it has only %d bytes. %s", len(head), again))
+		return Defect{Reason: fmt.Sprintf("The image is incomplete: it has only %d bytes. %s", len(head), again)}
 	}
 	if size <= 0 || primary[0] != primaryDescriptor {
 		return nil
@@ -118,7 +118,7 @@ func checkComplete(head []byte, size int64) error {
 	blockSize := binary.LittleEndian.Uint16(primary[blockSizeOffset:])
 	// A hybrid image is longer than it declares, and the last sector need not be padded.
 	if declared := int64(blocks) * int64(blockSize); declared-size >= sectorSize {
-		return Defect(fmt.Sprintf("The image is incomplete: it has %d of its %d bytes. %s", size, declared, again))
+		return Defect{Reason: fmt.Sprintf("The image is incomplete: it has %d of its %d bytes. %s", size, declared, again)}
 	}
 	return nil
 }

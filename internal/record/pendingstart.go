@@ -3,6 +3,8 @@ package record
 import (
 	"regexp"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 )
 
 // PendingStart is the value of the annotation [markers.PowerOn]: a start that was accepted but must wait, or the outcome
@@ -17,6 +19,8 @@ type PendingStart struct {
 	Since   time.Time  `json:"since"`
 	Ended   time.Time  `json:"ended,omitzero"`
 	Message string     `json:"message,omitempty"`
+	// Remedy follows Message. In a record of 81e7ac00 or earlier, its text is part of Message.
+	Remedy remedy.ID `json:"remedy,omitempty"`
 
 	// Records of 52769e8 and earlier lack the other fields.
 
@@ -82,9 +86,12 @@ func (p *PendingStart) IsStopInFlight(now time.Time) bool {
 const maxLock = time.Minute
 
 // WithOutcome returns a finished copy of p. It keeps Forced and NotBefore, since a stop in flight concerns the next start too.
-func (p *PendingStart) WithOutcome(state StartState, message string, now time.Time) *PendingStart {
+func (p *PendingStart) WithOutcome(state StartState, why remedy.Failure, now time.Time) *PendingStart {
 	return &PendingStart{
 		Version: p.Version, VM: p.VM, ID: p.ID, Reset: p.Reset, Since: p.Since, Forced: p.Forced, NotBefore: p.NotBefore,
-		State: state, Message: message, Ended: now.UTC().Truncate(time.Second),
+		State: state, Message: why.Reason, Remedy: why.Remedy, Ended: now.UTC().Truncate(time.Second),
 	}
 }
+
+// Failure returns why the start has failed or was cancelled.
+func (p *PendingStart) Failure() remedy.Failure { return p.Remedy.For(p.Message) }

@@ -1,7 +1,7 @@
 // Package remedy lists the remedies that name a parameter or property of the Redfish API.
 //
 // The server ends a refusal with such a sentence, and sends its identifier along. A command or the web UI then names its
-// own flag or control instead. A refusal stays one string up to the response, because a task stores it on the VM.
+// own flag or control instead. Up to the response, a [Failure] keeps the reason and the remedy apart.
 //
 // The package imports no other part of the project.
 package remedy
@@ -9,7 +9,6 @@ package remedy
 import (
 	"maps"
 	"slices"
-	"strings"
 )
 
 // ID identifies a remedy. The values are part of the API and must not change.
@@ -51,12 +50,10 @@ func All() []ID { return slices.Sorted(maps.Keys(texts)) }
 // Text returns the remedy in the terms of the API.
 func (id ID) Text() string { return texts[id] }
 
-// Split separates a refusal from the remedy that ends it. If none does, it returns the refusal and "".
-func Split(refusal string) (cause string, id ID) {
-	for id, text := range texts {
-		if cause, found := strings.CutSuffix(refusal, " "+text); found {
-			return cause, id
-		}
+// Known returns id, or "" if this version does not know it.
+func (id ID) Known() ID {
+	if id.Text() == "" {
+		return ""
 	}
-	return refusal, ""
+	return id
 }

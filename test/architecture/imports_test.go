@@ -86,7 +86,7 @@ func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
 		"internal/imagesource": {"internal/iso", "internal/text", "internal/remedy"},
 		"kubevirt/importer":    {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
-		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/text"}, "internal/text": {},
+		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/remedy", "internal/text"}, "internal/text": {},
 		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
 		"redfish/oem": {"internal/risk", "internal/iso", "internal/remedy"},
 	} {

@@ -4,6 +4,8 @@ import (
 	"errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
@@ -36,11 +38,14 @@ func withFlags(err error) error {
 
 // localRefusal is withFlags for the result of a check that the command shares with the server.
 func localRefusal(err error) error {
-	if err == nil {
-		return nil
+	var failure remedy.Failure
+	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
+		failure = remedy.Failure(*unusable)
+	} else if defect, ok := errors.AsType[iso.Defect](err); ok {
+		failure = remedy.Failure(defect)
 	}
-	if cause, id := remedy.Split(err.Error()); id != "" {
-		return errors.New(cause + " " + remedies[id])
+	if failure.Remedy == "" {
+		return err
 	}
-	return err
+	return errors.New(failure.Reason + " " + remedies[failure.Remedy])
 }

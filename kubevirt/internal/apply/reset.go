@@ -24,8 +24,8 @@ func (c *Client) ExecuteReset(ctx context.Context, m *model.Machine, resetType r
 		switch {
 		case p.Postponement != "":
 			return p, kubeapi.Postponed(p.Postponement, refusal)
-		case p.Rejection != "":
-			return p, plan.Conflict(p.Rejection)
+		case p.Rejection.Exists():
+			return p, redfish.Refuse(redfish.ErrConflict, p.Rejection)
 		case p.Uses(in.Refused...):
 			return p, refusal
 		}

@@ -87,8 +87,8 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	if m.BootAction().IsApplied() {
 		return media.StagedImage{}, plan.Conflict("The VM is already starting from another image. Wait for that task, or cancel it.")
 	}
-	if reason := plan.BootActionRejection(m, request.Reset); reason != "" {
-		return media.StagedImage{}, plan.Conflict(reason)
+	if rejection := plan.BootActionRejection(m, request.Reset); rejection.Exists() {
+		return media.StagedImage{}, redfish.Refuse(redfish.ErrConflict, rejection)
 	}
 	if reason := plan.BootActionPostponement(m); reason != "" {
 		return media.StagedImage{}, kubeapi.Postponed(reason, nil)
@@ -108,8 +108,8 @@ func (r *Runner) CheckData(ctx context.Context, m *model.Machine, consent bool) 
 	if err != nil || !reason.MayHoldData() {
 		return err
 	}
-	return plan.Conflict("The VM is a control-plane member whose disks may contain data, which the ISO may overwrite: " +
-		reason.String() + ". " + remedy.OverwriteData.Text())
+	const problem = "The VM is a control-plane member whose disks may contain data, which the ISO may overwrite: "
+	return redfish.Refuse(redfish.ErrConflict, remedy.OverwriteData.For(problem+reason.String()+"."))
 }
 
 // isBlank is false for a member that the controller manages, which keeps its own record.

@@ -3,6 +3,7 @@ package checker
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -65,7 +66,7 @@ func planReset(resetType redfish.ResetType) planner {
 			return plan.Plan{}, true
 		}
 		p := plan.Reset(m, resetType, w.resetInput(j, m))
-		return p, p.Rejection == "" && p.Postponement == ""
+		return p, !p.Rejection.Exists() && p.Postponement == ""
 	}
 }
 
@@ -103,7 +104,7 @@ func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 
 func planBootImage(resetType redfish.ResetType) planner {
 	return func(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
-		if m.BootAction().IsApplied() || plan.BootActionRejection(m, resetType) != "" {
+		if m.BootAction().IsApplied() || plan.BootActionRejection(m, resetType).Exists() {
 			return plan.Plan{}, false
 		}
 		action := model.NewBootAction(m, w.newTaskID(), w.newMedium(m))
@@ -171,10 +172,10 @@ func (w *world) planMediaStep(m *model.Machine, step *plan.MediaStep) plan.Plan 
 	case step.Verb == plan.MediaSyncDrives:
 		return patchPlan(plan.Template(m, nil, m.DesiredDrives(caps), caps))
 	case step.Verb == plan.MediaFail && step.Staged:
-		return plan.Plan{Calls: plan.EndBootAction(m, model.ActionFailed, "failed", w.now).Calls}
+		return plan.Plan{Calls: plan.EndBootAction(m, model.ActionFailed, remedy.Without("failed"), w.now).Calls}
 	case step.Verb == plan.MediaFail:
-		patch := plan.SetMedium(m, step.Device, m.Medium(step.Device).AsFailed("failed", w.now), caps)
-		return patchPlan(plan.FailStart(m, patch, "failed", w.now))
+		patch := plan.SetMedium(m, step.Device, m.Medium(step.Device).AsFailed(remedy.Without("failed"), w.now), caps)
+		return patchPlan(plan.FailStart(m, patch, remedy.Without("failed"), w.now))
 	default:
 		panic("the model has no media step " + step.Verb)
 	}

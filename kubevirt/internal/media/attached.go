@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -96,9 +97,9 @@ func (r *Reconciler) dropVolume(ctx context.Context, m *model.Machine, device re
 	case plan.ShouldImportAgain(m, device):
 		return r.SetMedium(ctx, m, device, r.reinserted(m, device))
 	case device == redfish.MediaCd && m.Override().BootsVirtualCD():
-		return r.failImport(ctx, m, device, lostVolumeReason)
+		return r.failImport(ctx, m, device, remedy.Without(lostVolumeReason))
 	default: // a pending start goes on without the medium
-		return r.SetMedium(ctx, m, device, medium.AsFailed(lostVolumeReason, r.Now()))
+		return r.SetMedium(ctx, m, device, medium.AsFailed(remedy.Without(lostVolumeReason), r.Now()))
 	}
 }
 

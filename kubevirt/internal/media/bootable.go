@@ -2,12 +2,13 @@ package media
 
 import (
 	"context"
+	"errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -51,8 +52,8 @@ func (in *insertion) checkBootable(ctx context.Context, firmware iso.Firmware) (
 	if err != nil {
 		return found, err
 	}
-	if defect := in.probed.ISO.Check(firmware); defect != nil {
-		return found, plan.Invalid(defect.Error())
+	if defect, ok := errors.AsType[iso.Defect](in.probed.ISO.Check(firmware)); ok {
+		return found, redfish.Refuse(redfish.ErrInvalid, remedy.Failure(defect))
 	}
 	return found, nil
 }

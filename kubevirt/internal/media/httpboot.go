@@ -8,6 +8,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -43,9 +44,9 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 // earlier request has set is no error, since the next request may replace it. Its failed medium blocks a start instead.
 func (in *insertion) planHTTPBootImage(ctx context.Context, step plan.HTTPBootStep) (*model.Medium, error) {
 	found, err := in.checkHTTPBootImage(ctx)
-	var failure string
+	var failure remedy.Failure
 	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok && !step.SetsURI && errors.Is(err, redfish.ErrBootURI) {
-		failure = refusal.Reason
+		failure = refusal.Failure()
 	} else if err != nil {
 		return nil, err
 	}
@@ -55,7 +56,7 @@ func (in *insertion) planHTTPBootImage(ctx context.Context, step plan.HTTPBootSt
 		return nil, err
 	case hasImage(volume, found, step.Rearmed):
 		return in.m.Medium(in.device), nil
-	case failure != "":
+	case failure.Exists():
 		in.describe(imagesource.Found{})
 		return in.httpBootImage().AsFailed(failure, in.r.Now()), nil
 	}
@@ -78,7 +79,7 @@ func (in *insertion) checkHTTPBootImage(ctx context.Context) (imagesource.Found,
 	}
 	found, err := in.checkBootable(ctx, iso.UEFI)
 	if refusal, ok := errors.AsType[*redfish.Refusal](err); ok {
-		return found, invalidBootURI(refusal.Reason)
+		return found, redfish.Refuse(redfish.ErrBootURI, refusal.Failure())
 	}
 	return found, err
 }

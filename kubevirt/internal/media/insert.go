@@ -138,8 +138,8 @@ func (in *insertion) sourceProbe() sourceProbe {
 // accept keeps the result for the later steps, and returns its refusal as an error.
 func (in *insertion) accept(result probeResult) (imagesource.Found, error) {
 	in.probed = result
-	if result.refusal != "" {
-		return result.Found, plan.Invalid(result.refusal)
+	if result.refusal.Exists() {
+		return result.Found, redfish.Refuse(redfish.ErrInvalid, result.refusal)
 	}
 	return result.Found, nil
 }

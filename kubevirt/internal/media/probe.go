@@ -31,8 +31,8 @@ type sourceProbe struct {
 // probeResult is what is known of an image.
 type probeResult struct {
 	imagesource.Inspection
-	// refusal is why the import or the boot is certain to fail, or "".
-	refusal string
+	// refusal is why the import or the boot is certain to fail, if it is.
+	refusal remedy.Failure
 	// doubt is why the probe is incomplete, or nil.
 	doubt error
 }
@@ -51,15 +51,15 @@ func (p sourceProbe) run(ctx context.Context) probeResult {
 	}
 	seen, err := inspect(ctx, p.source)
 	if p.settings.isTooLarge(max(seen.Size, seen.PackedSize)) {
-		return probeResult{Inspection: seen, refusal: tooLargeReason}
+		return probeResult{Inspection: seen, refusal: remedy.Without(tooLargeReason)}
 	}
 	if unusable, ok := errors.AsType[*imagesource.Unusable](err); ok {
-		return probeResult{Inspection: seen, refusal: unusable.Reason}
+		return probeResult{Inspection: seen, refusal: remedy.Failure(*unusable)}
 	}
 	result := probeResult{Inspection: seen, doubt: err}
 	if rejected, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		hasSameCAs := func() bool { return bundleErr == nil && (p.distrusted || !p.r.mayHaveProxyCAs(ctx)) }
-		result.refusal = certificateReason(rejected, hasSameCAs)
+		result.refusal = certificateFailure(rejected, hasSameCAs)
 	}
 	return result
 }
@@ -83,22 +83,22 @@ func (p sourceProbe) runPatiently(ctx context.Context) probeResult {
 	return p.run(ctx)
 }
 
-// certificateReason returns why the importer will reject the certificate too, or "" if it may not. The importer is also
+// certificateFailure returns why the importer will reject the certificate too, or nothing if it may not. The importer is also
 // written in Go, so it applies the same rules. No CA makes up for a wrong name or an expiry.
-func certificateReason(rejected *tls.CertificateVerificationError, importerHasSameCAs func() bool) string {
+func certificateFailure(rejected *tls.CertificateVerificationError, importerHasSameCAs func() bool) remedy.Failure {
 	leaf, now := rejected.UnverifiedCertificates[0], time.Now() // the clock that crypto/tls has used
 	name, misnamed := errors.AsType[x509.HostnameError](rejected.Err)
 	switch {
 	case misnamed:
-		return "The source's certificate is not valid for " + name.Host + ". " + remedy.RenewCertificate.Text()
+		return remedy.RenewCertificate.For("The source's certificate is not valid for " + name.Host + ".")
 	case now.After(leaf.NotAfter):
-		return "The source's certificate expired at " + leaf.NotAfter.UTC().Format(time.RFC3339) + ". " + remedy.RenewCertificate.Text()
+		return remedy.RenewCertificate.For("The source's certificate expired at " + leaf.NotAfter.UTC().Format(time.RFC3339) + ".")
 	case now.Before(leaf.NotBefore): // it may be valid by the time of the import
-		return ""
+		return remedy.Failure{}
 	case importerHasSameCAs():
-		return "The source's certificate is not signed by a trusted CA. " + remedy.TrustImageCA.Text()
+		return remedy.TrustImageCA.For("The source's certificate is not signed by a trusted CA.")
 	default:
-		return ""
+		return remedy.Failure{}
 	}
 }
 

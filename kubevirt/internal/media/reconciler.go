@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -98,7 +99,7 @@ func (r *Reconciler) executeStep(ctx context.Context, m *model.Machine, step pla
 	case plan.MediaSyncDrives:
 		err = r.syncDrives(ctx, m)
 	case plan.MediaFail:
-		return r.failImport(ctx, m, step.Device, step.Reason)
+		return r.failImport(ctx, m, step.Device, step.Failure)
 	}
 	return r.handleResult(ctx, m, step, err)
 }
@@ -125,9 +126,9 @@ func (r *Reconciler) handleResult(ctx context.Context, m *model.Machine, step pl
 	case kubeapi.IsConflict(err):
 		return err
 	case errors.As(err, new(setupError)):
-		return r.failImport(ctx, m, step.Device, err.Error())
+		return r.failImport(ctx, m, step.Device, remedy.Without(err.Error()))
 	case !r.CorrectCapabilities(err) && step.Verb == plan.MediaAttach && kubeapi.IsPermanent(err):
-		return r.failImport(ctx, m, step.Device, "KubeVirt rejected the medium: "+kubeapi.StatusMessage(err))
+		return r.failImport(ctx, m, step.Device, remedy.Without("KubeVirt rejected the medium: "+kubeapi.StatusMessage(err)))
 	default:
 		return fmt.Errorf("failed to reconcile virtual media (%s): %w", step.Verb, err)
 	}
@@ -153,7 +154,7 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, step 
 		return nil // shutting down; another replica continues
 	case m == nil || !m.Medium(device).Is(model.MediaImporting) || m.Medium(device).ID != medium.ID:
 		return nil // it was ejected meanwhile
-	case found.refusal != "":
+	case found.refusal.Exists():
 		return r.failImport(ctx, m, device, found.refusal)
 	}
 	if shared := r.asShared(m, m.Medium(device), found.Found); shared != nil && !step.Staged {
@@ -167,7 +168,7 @@ func (r *Reconciler) ProbeAndImport(ctx context.Context, m *model.Machine, step 
 
 func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device redfish.MediaID, size int64) error {
 	if r.Settings().isTooLarge(size) { // the size may come from the annotation
-		return r.failImport(ctx, m, device, tooLargeReason)
+		return r.failImport(ctx, m, device, remedy.Without(tooLargeReason))
 	}
 	_, err := r.createVolume(ctx, m, device, m.Medium(device), size)
 	switch {
@@ -177,39 +178,39 @@ func (r *Reconciler) startImport(ctx context.Context, m *model.Machine, device r
 	case apierrors.IsAlreadyExists(err):
 		return nil // created by another replica, or still terminating
 	case kubeapi.IsRBACDenied(err):
-		return r.failImport(ctx, m, device, "The service has no RBAC permission to create DataVolumes.")
+		return r.failImport(ctx, m, device, remedy.Without("The service has no RBAC permission to create DataVolumes."))
 	case errors.As(err, new(setupError)):
-		return r.failImport(ctx, m, device, err.Error())
+		return r.failImport(ctx, m, device, remedy.Without(err.Error()))
 	case kubeapi.IsQuotaExceeded(err) && plan.IsMakingRoom(m, r.Now()):
 		return fmt.Errorf("the previous image's volume has not been deleted yet: %w", err)
 	case kubeapi.IsPermanent(err):
-		return r.failImport(ctx, m, device, "The cluster rejected the volume for the image: "+kubeapi.StatusMessage(err))
+		return r.failImport(ctx, m, device, remedy.Without("The cluster rejected the volume for the image: "+kubeapi.StatusMessage(err)))
 	default:
 		return fmt.Errorf("failed to create the image's volume: %w", err)
 	}
 }
 
 // failImport fails an import and the start that waits for it, so that the VM does not start without its medium.
-func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device redfish.MediaID, reason string) error {
+func (r *Reconciler) failImport(ctx context.Context, m *model.Machine, device redfish.MediaID, why remedy.Failure) error {
 	now := r.Now()
-	reason = imagesource.Scrub(reason)
+	why.Reason = imagesource.Scrub(why.Reason)
 	if m.IsStaged() {
-		step := plan.EndBootAction(m, model.ActionFailed, model.ImportFailedPrefix+reason, now)
+		step := plan.EndBootAction(m, model.ActionFailed, model.ImportFailed(why), now)
 		_, err := r.Client.Execute(ctx, m, step.Calls)
 		if err == nil {
 			r.Log(ctx, m, step)
 		}
 		return err
 	}
-	patch, err := r.mediumPatch(ctx, m, device, m.Medium(device).AsFailed(reason, now))
+	patch, err := r.mediumPatch(ctx, m, device, m.Medium(device).AsFailed(why, now))
 	if err != nil {
 		return err
 	}
-	err = r.PatchVM(ctx, m, plan.FailStart(m, patch, reason, now))
+	err = r.PatchVM(ctx, m, plan.FailStart(m, patch, why, now))
 	switch {
 	case err == nil:
 		r.Backoff.Record(WriteOf(plan.MediaStep{Verb: plan.MediaFail, Device: device}, m))
-		r.Logger.Warn("failed to import virtual media image", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "reason", reason)
+		r.Logger.Warn("failed to import virtual media image", "system", m.EnhancedID(), "namespace", m.Namespace, "device", string(device), "reason", why.String())
 		if m.PendingStart.IsWaiting() {
 			r.Log(ctx, m, plan.Step{Log: plan.Log{Message: plan.StartFailedMessage, Reason: "the import of the image failed", IsWarning: true}})
 		}

@@ -36,7 +36,7 @@ func asStartConflict(device redfish.MediaID, err error) error {
 	if !ok || errors.Is(err, redfish.ErrUnavailable) || errors.Is(err, redfish.ErrForbidden) {
 		return err
 	}
-	return plan.Conflict("The start needs the image in " + string(device) + ", which cannot be imported. " + refusal.Reason +
+	return plan.Conflict("The start needs the image in " + string(device) + ", which cannot be imported. " + refusal.Failure().String() +
 		" To start without the image, eject it.")
 }
 
@@ -71,9 +71,9 @@ func (in *insertion) prepareRetry(ctx context.Context, old *model.Medium) error 
 		return plan.Conflict("It was uploaded, so upload it again.")
 	}
 	if old.UserName != "" {
-		reason := "The password of its source was deleted with its volume, so insert it again."
+		const reason = "The password of its source was deleted with its volume, so insert it again."
 		if old.Message != "" {
-			reason += " " + model.ImportFailedPrefix + old.Message
+			return redfish.Refuse(redfish.ErrConflict, model.ImportFailed(old.Failure()).WithPrefix(reason+" "))
 		}
 		return plan.Conflict(reason)
 	}

@@ -67,9 +67,9 @@ func shareStateOf(v *model.Volume, pvc store.PVCState, s *Settings, now time.Tim
 	if v == nil {
 		return plan.ShareAbsent
 	}
-	reason, _ := v.ImportError()
+	failure, _ := v.ImportError()
 	switch {
-	case v.Share == nil, !v.Share.IsKnownFormat(), len(v.Share.Owners) == 0, v.Share.Storage != s.storageFingerprint(), !v.Deleted.IsZero(), reason != "":
+	case v.Share == nil, !v.Share.IsKnownFormat(), len(v.Share.Owners) == 0, v.Share.Storage != s.storageFingerprint(), !v.Deleted.IsZero(), failure.Exists():
 		return plan.ShareClosed
 	case len(v.Share.Users) >= maxShareUsers:
 		return plan.ShareClosed

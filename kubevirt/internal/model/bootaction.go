@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -35,8 +36,9 @@ type BootAction struct {
 	// Applied is when the medium and the override went into the VM.
 	Applied time.Time `json:"applied,omitzero"`
 	Ended   time.Time `json:"ended,omitzero"`
-	// Message says why the action has failed or was cancelled.
-	Message string `json:"message,omitempty"`
+	// Message and Remedy say why the action has failed or was cancelled. 81e7ac00 and earlier put both into Message.
+	Message string    `json:"message,omitempty"`
+	Remedy  remedy.ID `json:"remedy,omitempty"`
 }
 
 // PreviousSettings describes a VM before a [BootAction]. The request sets On and Baseline, and the rest is
@@ -122,11 +124,15 @@ func (a *BootAction) IsApplied() bool {
 // IsRunning reports whether there is an action that has not ended.
 func (a *BootAction) IsRunning() bool { return a.Is(ActionImporting) || a.IsApplied() }
 
+// Failure returns why the action has failed or was cancelled.
+func (a *BootAction) Failure() remedy.Failure { return a.Remedy.For(a.Message) }
+
 // WithOutcome returns a finished copy. It keeps no image URL, which may be secret.
-func (a *BootAction) WithOutcome(state ActionState, message string, now time.Time) *BootAction {
+func (a *BootAction) WithOutcome(state ActionState, why remedy.Failure, now time.Time) *BootAction {
 	next := *a
 	next.State = state
-	next.Message = TruncateMessage(message)
+	next.Message = TruncateMessage(why.Reason)
+	next.Remedy = why.Remedy
 	next.Ended = now.UTC()
 	next.Medium = &Medium{Version: MediumVersion, ID: a.Medium.ID, Insertion: a.Medium.Insertion, State: MediaEmpty, Since: a.Since}
 	next.Previous = PreviousSettings{}
@@ -136,7 +142,7 @@ func (a *BootAction) WithOutcome(state ActionState, message string, now time.Tim
 // AsCancelled returns a copy of a running action that has ended or, if it has been applied, is to be undone.
 func (a *BootAction) AsCancelled(message string, now time.Time) *BootAction {
 	if !a.IsApplied() {
-		return a.WithOutcome(ActionCancelled, message, now)
+		return a.WithOutcome(ActionCancelled, remedy.Without(message), now)
 	}
 	next := *a
 	next.State = ActionCancelling

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -25,7 +26,7 @@ func TestOnlyAValidBootActionOfTheSameVMRuns(t *testing.T) {
 	// The commands read the annotation too.
 	require.True(t, record.IsBootActionRunning(storedBootAction, "vm-1"))
 	require.False(t, record.IsBootActionRunning(storedBootAction, "a clone"))
-	require.False(t, record.IsBootActionRunning(action.WithOutcome(model.ActionDone, "", action.Applied).String(), "vm-1"))
+	require.False(t, record.IsBootActionRunning(action.WithOutcome(model.ActionDone, remedy.Failure{}, action.Applied).String(), "vm-1"))
 
 	newer := model.ParseBootAction(`{"v":2,"vm":"vm-1","state":"starting","medium":[]}`, "vm-1")
 	require.True(t, newer.IsNewerFormat())
@@ -45,7 +46,7 @@ func FuzzParseBootAction(f *testing.F) {
 		if !action.IsRunning() {
 			return
 		}
-		ended := action.WithOutcome(model.ActionFailed, text, action.Since)
+		ended := action.WithOutcome(model.ActionFailed, remedy.Without(text), action.Since)
 		require.False(t, model.ParseBootAction(ended.String(), "vm-1").IsRunning())
 	})
 }

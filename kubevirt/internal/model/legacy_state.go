@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -26,9 +27,9 @@ type LegacyState struct {
 
 // FailImport fails the import and the start that waits for it.
 func (l *LegacyState) FailImport(reason string, now time.Time) {
-	l.CD = l.CD.AsFailed(reason, now)
+	l.CD = l.CD.AsFailed(remedy.Without(reason), now)
 	if l.PendingStart != nil {
-		l.PendingStart = l.PendingStart.WithOutcome(record.StartFailed, "The import of the image failed: "+reason, now)
+		l.PendingStart = l.PendingStart.WithOutcome(record.StartFailed, ImportFailed(remedy.Without(reason)), now)
 	}
 }
 

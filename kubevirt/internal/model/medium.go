@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -62,8 +63,9 @@ type Medium struct {
 	Ejected   time.Time `json:"ejected,omitzero"`
 	// EjectedFrom is the UID of the VMI that lost the disc while it ran, if any.
 	EjectedFrom string `json:"ejectedFrom,omitempty"`
-	// Message says why an import failed.
-	Message string `json:"message,omitempty"`
+	// Message and Remedy say why an import failed. 81e7ac00 and earlier put both into Message.
+	Message string    `json:"message,omitempty"`
+	Remedy  remedy.ID `json:"remedy,omitempty"`
 	// LegacyPVC is a PVC of the legacy implementation. It holds the image if [Medium.IsAdopted], and is deleted otherwise.
 	LegacyPVC string `json:"earlier,omitempty"`
 	// Cancelled is true if the medium was ejected during its import.
@@ -185,16 +187,27 @@ const MaxMessageLength = 512
 // AsAttached returns a copy for when the volume is in the VM's template.
 func (m *Medium) AsAttached(hot bool, now time.Time) *Medium {
 	next := *m
-	next.State, next.Hotpluggable, next.Ended, next.Message = MediaReady, hot, now.UTC(), ""
+	next.State = MediaReady
+	next.Hotpluggable = hot
+	next.Ended = now.UTC()
+	next.Message = ""
+	next.Remedy = ""
 	return &next
 }
 
 // AsFailed returns a copy for a failed import.
-func (m *Medium) AsFailed(reason string, now time.Time) *Medium {
+func (m *Medium) AsFailed(why remedy.Failure, now time.Time) *Medium {
 	next := *m
-	next.State, next.Message, next.Ended, next.Hotpluggable = MediaFailed, TruncateMessage(reason), now.UTC(), false
+	next.State = MediaFailed
+	next.Hotpluggable = false
+	next.Ended = now.UTC()
+	next.Message = TruncateMessage(why.Reason)
+	next.Remedy = why.Remedy
 	return &next
 }
+
+// Failure returns why the import has failed.
+func (m *Medium) Failure() remedy.Failure { return m.Remedy.For(m.Message) }
 
 // TruncateMessage keeps the annotation bounded.
 func TruncateMessage(reason string) string { return text.Truncate(reason, MaxMessageLength) }
@@ -203,7 +216,7 @@ func TruncateMessage(reason string) string { return text.Truncate(reason, MaxMes
 func (m *Medium) AsEjected(now time.Time) *Medium {
 	next := &Medium{
 		Version: MediumVersion, VM: m.VM, ID: m.ID, Insertion: m.Insertion, State: MediaEmpty, Verify: m.Verify,
-		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message,
+		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message, Remedy: m.Remedy,
 	}
 	next.LegacyPVC, next.Deferred = m.LegacyPVC, m.Deferred
 	next.Once = m.IsSpent() // a new bootOrder for the empty drive would make KubeVirt ask for a restart
@@ -233,4 +246,7 @@ func IsHTTPS(image string) bool {
 	return strings.EqualFold(scheme, "https")
 }
 
-const ImportFailedPrefix = "The import of the image failed: "
+// ImportFailed returns the failure of something that needed the import.
+func ImportFailed(cause remedy.Failure) remedy.Failure {
+	return cause.WithPrefix("The import of the image failed: ")
+}

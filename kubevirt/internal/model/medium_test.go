@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -33,7 +34,8 @@ func TestDataVolumeIsDecoded(t *testing.T) {
 		},
 		Bound: &model.Condition{Kind: "Bound", Status: "True", Reason: "Bound", Message: "bound"},
 	}, r)
-	reason, _ := r.ImportError()
+	failure, _ := r.ImportError()
+	reason := failure.String()
 	require.Contains(t, reason, "EOF")
 	for name, change := range map[string][2]string{
 		"an invalid annotation":  {"Cd/5", "Cd"},
@@ -65,7 +67,7 @@ func TestIneligibleMediumIsParsedAsNotShared(t *testing.T) {
 }
 
 func TestFailureMessageIsTruncatedAndScrubbed(t *testing.T) {
-	medium := modeltest.Medium("importing").AsFailed(imagesource.Scrub(strings.Repeat("x", 2000)+"http://u:p@h.test/?t=s3cret"), modeltest.Noon)
+	medium := modeltest.Medium("importing").AsFailed(remedy.Without(imagesource.Scrub(strings.Repeat("x", 2000)+"http://u:p@h.test/?t=s3cret")), modeltest.Noon)
 	require.LessOrEqual(t, len(medium.Message), model.MaxMessageLength+3)
 	require.NotContains(t, medium.String(), "u:p@")
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -85,21 +86,21 @@ func (m *Machine) ImportStart(device redfish.MediaID, v *Volume) time.Time {
 }
 
 // Problem returns the error or the stall of an import that could run from started, and since when it has lasted.
-func (r *Volume) Problem(started, now time.Time) (reason string, since time.Time) {
-	if reason, since = r.ImportError(); reason != "" {
-		return reason, since
+func (r *Volume) Problem(started, now time.Time) (problem remedy.Failure, since time.Time) {
+	if problem, since = r.ImportError(); problem.Exists() {
+		return problem, since
 	}
 	since = Latest(started, r.progressed, r.Running.LastTransition())
 	if started.IsZero() || r.Phase == VolumeSucceeded || !IsStalled(since, now) {
-		return "", time.Time{}
+		return remedy.Failure{}, time.Time{}
 	}
 	if r.Running.HasStatus("True") || r.Running == nil && r.Phase == "ImportInProgress" {
 		if r.progressed.IsZero() {
-			return "", time.Time{} // the importer reports no percentage
+			return remedy.Failure{}, time.Time{} // the importer reports no percentage
 		}
-		return "The import is not progressing: it has stopped at " + r.Progress + ".", since
+		return remedy.Without("The import is not progressing: it has stopped at " + r.Progress + "."), since
 	}
-	return WithCause("The importer for volume "+r.Name+" has not started", r.unmetConditions()), since
+	return remedy.Without(WithCause("The importer for volume "+r.Name+" has not started", r.unmetConditions())), since
 }
 
 func (r *Volume) unmetConditions() string {
@@ -128,11 +129,11 @@ func (r *Volume) WithProgressTime(old *Volume, now time.Time) *Volume {
 func (m *Machine) DeviceProblem(device redfish.MediaID, now time.Time) (reason string, since time.Time) {
 	medium, v := m.Medium(device), m.Volume(device)
 	if v != nil {
-		reason, since = v.Problem(m.ImportStart(device, v), now)
+		if problem, since := v.Problem(m.ImportStart(device, v), now); problem.Exists() {
+			return problem.String(), since
+		}
 	}
 	switch {
-	case reason != "":
-		return reason, since
 	case m.IsImporting() && !m.IsImportingInto(device): // a failed step is the other device's
 		return "", time.Time{}
 	case m.MediaFailure.Reason != "":

@@ -70,29 +70,29 @@ func (v *Volume) Percent() *int {
 	return nil
 }
 
-// ImportError returns the import's current error and its time, or "".
-func (v *Volume) ImportError() (reason string, since time.Time) {
+// ImportError returns the import's current error, if any, and its time.
+func (v *Volume) ImportError() (failure remedy.Failure, since time.Time) {
 	switch quota := v.quotaError(); {
 	case v.Phase == VolumeSucceeded:
-		return "", time.Time{}
+		return remedy.Failure{}, time.Time{}
 	case quota != nil:
-		return "A ResourceQuota leaves no room for the image: " + quota.Message, quota.Since
+		return remedy.Without("A ResourceQuota leaves no room for the image: " + quota.Message), quota.Since
 	case v.WaitsForConsumer():
-		return "", time.Time{}
+		return remedy.Failure{}, time.Time{}
 	case v.HasNoStorageClass():
-		return "No storage class can provide a volume for the image (check datavolume.storage_class, datavolume.access_mode and the cluster's default class): " + v.Bound.Message, v.Bound.Since
+		return remedy.Without("No storage class can provide a volume for the image (check datavolume.storage_class, datavolume.access_mode and the cluster's default class): " + v.Bound.Message), v.Bound.Since
 	case v.Phase == VolumeFailed && v.Running != nil && v.Running.Message != "":
-		return "The import has failed: " + v.Running.Message, v.Running.Since
+		return remedy.Without("The import has failed: " + v.Running.Message), v.Running.Since
 	case v.failsWith(certificateErrors):
-		return "The source's certificate is not trusted (" + v.Running.Message + "). " + remedy.TrustImageCA.Text(), v.Running.Since
+		return remedy.TrustImageCA.For("The source's certificate is not trusted (" + v.Running.Message + ")."), v.Running.Since
 	case v.Running != nil && v.Running.Reason == "Error":
-		return "The import is not progressing: " + v.Running.Message, v.Running.Since
+		return remedy.Without("The import is not progressing: " + v.Running.Message), v.Running.Since
 	case v.Phase == VolumeFailed:
-		return "The import has failed.", time.Time{}
+		return remedy.Without("The import has failed."), time.Time{}
 	case v.Restarts >= MaxImporterRestarts: // CDI clears the error while it retries
-		return fmt.Sprintf("The import is not progressing: it has failed %d times and is being retried.", v.Restarts), time.Time{}
+		return remedy.Without(fmt.Sprintf("The import is not progressing: it has failed %d times and is being retried.", v.Restarts)), time.Time{}
 	default:
-		return "", time.Time{}
+		return remedy.Failure{}, time.Time{}
 	}
 }
 

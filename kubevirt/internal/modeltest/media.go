@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -31,7 +32,7 @@ func Medium(state string) *model.Medium {
 	case "empty":
 		medium = medium.AsEjected(Noon)
 	case "failed":
-		medium = medium.AsFailed("no such image", Noon)
+		medium = medium.AsFailed(remedy.Without("no such image"), Noon)
 	}
 	return medium
 }

@@ -9,26 +9,26 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// BootActionRejection returns why the VM cannot be booted from an image with this reset type, or "".
-func BootActionRejection(m *model.Machine, resetType redfish.ResetType) string {
+// BootActionRejection returns why the VM cannot be booted from an image with this reset type, if anything rules that out.
+func BootActionRejection(m *model.Machine, resetType redfish.ResetType) remedy.Failure {
 	hasNewerStart := m.PendingStart.IsWaiting() && m.PendingStart.IsNewerFormat()
 	switch {
 	case !m.VM.Deleted.IsZero():
-		return "The VM is being deleted."
+		return remedy.Without("The VM is being deleted.")
 	case m.BootAction().IsNewerFormat(), m.Medium(redfish.MediaCd).IsNewerFormat(), m.Boot.IsNewerFormat(), hasNewerStart:
-		return model.NewerFormatReason
+		return remedy.Without(model.NewerFormatReason)
 	case m.VM.RunStrategy == model.WaitAsReceiver:
-		return "The VM is waiting to receive a migration."
+		return remedy.Without("The VM is waiting to receive a migration.")
 	case m.NeedsManualRecovery():
-		return model.ManualRecoveryReason
+		return remedy.Without(model.ManualRecoveryReason)
 	case m.VM.OptionalFields().BootsKernel:
-		return "The VM has firmware.kernelBoot, so it would not boot from its CD."
+		return remedy.Without("The VM has firmware.kernelBoot, so it would not boot from its CD.")
 	case resetType == redfish.ResetOn && isOnOrStarting(m):
-		return "The system is not off. " + remedy.Restart.Text()
+		return remedy.Restart.For("The system is not off.")
 	case resetType == redfish.ResetGracefulRestart && m.IsPaused():
-		return "A paused guest cannot shut down. " + remedy.ForceRestart.Text()
+		return remedy.ForceRestart.For("A paused guest cannot shut down.")
 	default:
-		return ""
+		return remedy.Failure{}
 	}
 }
 
@@ -64,11 +64,11 @@ func nextActionStep(m *model.Machine, in Input) Step {
 	case m.IsOverrideConsumed(), m.StorageOperation() != "":
 		return Step{}
 	case hasBootedImage(m):
-		return EndBootAction(m, model.ActionDone, "", in.Now)
+		return EndBootAction(m, model.ActionDone, remedy.Failure{}, in.Now)
 	case a.Is(model.ActionStopping):
 		return stepAt(a.Applied.Add(StopTimeout), in.Now, takeOverStop(m, in))
 	case a.Is(model.ActionCancelling):
-		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: a.Message}, in)
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, why: a.Failure()}, in)
 	default:
 		return startingStep(m, in)
 	}
@@ -90,13 +90,13 @@ func importingStep(m *model.Machine, in Input) Step {
 	deadline := a.Since.Add(2 * in.Timeout)
 	switch {
 	case cd != nil && cd.Insertion >= a.Medium.Insertion:
-		return EndBootAction(m, model.ActionCancelled, "Another image was inserted during the import.", in.Now)
+		return EndBootAction(m, model.ActionCancelled, remedy.Without("Another image was inserted during the import."), in.Now)
 	case hasPowerChanged(m, a.Previous):
-		return EndBootAction(m, model.ActionCancelled, "The VM was started or stopped during the import.", in.Now)
-	case rejection != "":
+		return EndBootAction(m, model.ActionCancelled, remedy.Without("The VM was started or stopped during the import."), in.Now)
+	case rejection.Exists():
 		return EndBootAction(m, model.ActionFailed, rejection, in.Now)
 	case !in.Now.Before(deadline):
-		return EndBootAction(m, model.ActionFailed, "The image was not attached within "+deadline.Sub(a.Since).String()+".", in.Now)
+		return EndBootAction(m, model.ActionFailed, remedy.Without("The image was not attached within "+deadline.Sub(a.Since).String()+"."), in.Now)
 	case a.Previous.HidesStop(m.VM.RunStrategy):
 		next := *a
 		next.Previous.Strategy = m.VM.RunStrategy
@@ -112,7 +112,7 @@ func importingStep(m *model.Machine, in Input) Step {
 	medium := AttachedMedium(staged, redfish.MediaCd, attach.Hotpluggable, in.Now)
 	return Step{
 		Calls: applyBootAction(m, *a, *medium, in), BootsImage: true, Log: Log{Message: "booting an image"},
-		OnRefusal: func(reason string) Step { return EndBootAction(m, model.ActionFailed, reason, in.Now) },
+		OnRefusal: func(why remedy.Failure) Step { return EndBootAction(m, model.ActionFailed, why, in.Now) },
 	}
 }
 
@@ -151,10 +151,10 @@ func hasActionsCD(m *model.Machine) bool {
 func startingStep(m *model.Machine, in Input) Step {
 	cd, start := m.Medium(redfish.MediaCd), m.PendingStart
 	cancel := func(reason string) Step {
-		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: reason}, in)
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, why: remedy.Without(reason)}, in)
 	}
-	fail := func(reason string) Step {
-		return undoBootAction(m, undo{outcome: model.ActionFailed, reason: reason}, in)
+	fail := func(why remedy.Failure) Step {
+		return undoBootAction(m, undo{outcome: model.ActionFailed, why: why}, in)
 	}
 	switch {
 	case !hasActionsCD(m):
@@ -162,23 +162,23 @@ func startingStep(m *model.Machine, in Input) Step {
 	case !hasActionsOverride(m):
 		return cancel("Another client has changed the boot override.")
 	case cd.Is(model.MediaFailed):
-		return fail(model.ImportFailedPrefix + cd.Message)
+		return fail(model.ImportFailed(cd.Failure()))
 	case start == nil:
-		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: "The pending start was removed from the VM.", staysOff: true}, in)
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, why: remedy.Without("The pending start was removed from the VM."), staysOff: true}, in)
 	case start.IsWaiting(): // it has a timeout of its own
 		return Step{}
 	case start.State == record.StartFailed:
-		return fail("The VM did not start: " + start.Message)
+		return fail(start.Failure().WithPrefix("The VM did not start: "))
 	case m.HasRunningGuest():
-		return fail("The VM runs without the image. Another tool may have reverted its spec.")
+		return fail(remedy.Without("The VM runs without the image. Another tool may have reverted its spec."))
 	case m.WillBeOff() && m.HasCrashed() && m.VM.RunStrategy != model.Halted: // this replica may not have seen the stop
-		return fail("The VMI failed before its guest ran.")
+		return fail(remedy.Without("The VMI failed before its guest ran."))
 	case m.WillBeOff():
-		return undoBootAction(m, undo{outcome: model.ActionCancelled, reason: "The VM was stopped before its guest ran.", staysOff: true}, in)
+		return undoBootAction(m, undo{outcome: model.ActionCancelled, why: remedy.Without("The VM was stopped before its guest ran."), staysOff: true}, in)
 	}
 	limit := in.Timeout + model.CriticalAfter // the import may have waited for this start
 	if deadline := start.Ended.Add(limit); in.Now.Before(deadline) {
 		return Step{Due: deadline}
 	}
-	return fail("The VM did not start within " + limit.String() + ".")
+	return fail(remedy.Without("The VM did not start within " + limit.String() + "."))
 }

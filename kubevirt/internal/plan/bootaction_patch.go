@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -42,16 +43,16 @@ func PreviewBootAction(m *model.Machine, a *model.BootAction, caps model.Capabil
 }
 
 // EndBootAction stores the outcome of an action that has nothing to undo.
-func EndBootAction(m *model.Machine, outcome model.ActionState, reason string, now time.Time) Step {
-	step := Step{Calls: patchCalls(StoreBootAction(m, m.BootAction().WithOutcome(outcome, reason, now)))}
+func EndBootAction(m *model.Machine, outcome model.ActionState, why remedy.Failure, now time.Time) Step {
+	step := Step{Calls: patchCalls(StoreBootAction(m, m.BootAction().WithOutcome(outcome, why, now)))}
 	if outcome != model.ActionDone {
-		step.Log = unbootedImage(reason)
+		step.Log = unbootedImage(why)
 	}
 	return step
 }
 
-func unbootedImage(reason string) Log {
-	return Log{Message: "the image was not booted", Reason: reason, IsWarning: true}
+func unbootedImage(why remedy.Failure) Log {
+	return Log{Message: "the image was not booted", Reason: why.String(), IsWarning: true}
 }
 
 // applyBootAction attaches the medium, arms the override, halts the VM and stores its start, all in the first call.
@@ -110,7 +111,7 @@ func restorableCD(medium *model.Medium, now time.Time) string {
 // undo says how an applied action ends that will not boot its image.
 type undo struct {
 	outcome model.ActionState
-	reason  string
+	why     remedy.Failure
 	// staysOff is true after someone has stopped the VM.
 	staysOff bool
 }
@@ -131,7 +132,7 @@ func undoBootAction(m *model.Machine, u undo, in Input) Step {
 		override = cmp.Or(model.ParseBootState(action.Previous.Override), override.WithoutOverride())
 	}
 	patch := setCDAndOverride(m, cd, override, in.Caps)
-	patch.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(u.outcome, u.reason, in.Now).String())
+	patch.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(u.outcome, u.why, in.Now).String())
 	calls := []Call{{Verb: PatchTemplate, Patch: patch, TestsVersion: true}}
 
 	r := in.planner(m)
@@ -141,12 +142,12 @@ func undoBootAction(m *model.Machine, u undo, in Input) Step {
 	case action.Previous.On && !u.staysOff:
 		calls = r.startLater(append(calls, halt...)...)
 	case m.PendingStart.IsWaiting():
-		calls[0].PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, u.reason, in.Now)
+		calls[0].PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, u.why, in.Now)
 		fallthrough
 	default:
 		calls = append(calls, halt...)
 	}
-	return Step{Calls: sequence(calls), Log: unbootedImage(u.reason)}
+	return Step{Calls: sequence(calls), Log: unbootedImage(u.why)}
 }
 
 // setCDAndOverride puts the medium, which may be nil, into the CD and sets the override for the next VMI.
@@ -175,7 +176,7 @@ func (p *Patch) completeBootAction(m *model.Machine) {
 	if m.VMI != nil {
 		ended = model.Latest(ended, m.VMI.RunningSince)
 	}
-	p.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(model.ActionDone, "", ended).String())
+	p.SetAnnotation(m, model.BootActionAnnotation, action.WithOutcome(model.ActionDone, remedy.Failure{}, ended).String())
 }
 
 // overtakesBootAction reports whether the plan starts a stopped VM while an action imports. [hasPowerChanged] would miss

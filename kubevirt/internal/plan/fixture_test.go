@@ -65,7 +65,7 @@ func stoppedWithCD(medium *model.Medium, volumes ...*model.Volume) *model.Machin
 
 // formatPlan returns a plan in the notation of testdata/reset.txt.
 func formatPlan(p Plan) string {
-	if p.Rejection != "" {
+	if p.Rejection.Exists() {
 		return "409"
 	}
 	if p.Postponement != "" {

@@ -3,6 +3,7 @@ package plan
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -41,8 +42,8 @@ type MediaStep struct {
 	Device redfish.MediaID
 	// Staged is true for a step that applies to [model.Machine.Staged].
 	Staged bool
-	// Reason is for MediaFail.
-	Reason string
+	// Failure is for MediaFail.
+	Failure remedy.Failure
 	// Hotpluggable is for MediaAttach.
 	Hotpluggable bool
 	// Shared is for MediaCreate.
@@ -144,7 +145,7 @@ func deviceStep(m *model.Machine, device redfish.MediaID, in MediaInput) MediaSt
 		return MediaStep{Verb: MediaWait}
 	}
 	if reason := in.CheckURL(medium.Image); reason != "" && !medium.IsUpload() { // the annotation is untrusted, and the policy may have changed
-		return MediaStep{Verb: MediaFail, Reason: reason}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without(reason)}
 	}
 	if v == nil {
 		return createStep(m, medium, in)
@@ -182,7 +183,7 @@ func unboundStep(m *model.Machine, device redfish.MediaID, v *model.Volume, in M
 func terminatingStep(v *model.Volume, in MediaInput) MediaStep {
 	deadline := v.Created.Add(in.Timeout)
 	if !in.Now.Before(deadline) {
-		return MediaStep{Verb: MediaFail, Reason: "The image's volume was deleted and is stuck terminating."}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without("The image's volume was deleted and is stuck terminating.")}
 	}
 	return MediaStep{Verb: MediaWait, RequeueAt: deadline}
 }
@@ -198,7 +199,7 @@ func attachStep(m *model.Machine, v *model.Volume, in MediaInput, hotpluggable b
 	deadline := v.Created.Add(in.Timeout)
 	if blocker := m.AttachBlocker(); blocker != "" {
 		if !in.Now.Before(deadline) {
-			return MediaStep{Verb: MediaFail, Reason: failed + blocker}
+			return MediaStep{Verb: MediaFail, Failure: remedy.Without(failed + blocker)}
 		}
 		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
 	}
@@ -210,7 +211,7 @@ func attachStep(m *model.Machine, v *model.Volume, in MediaInput, hotpluggable b
 		deadline = retryUntil
 	}
 	if !in.Now.Before(deadline) {
-		return MediaStep{Verb: MediaFail, Reason: failed + failure.Reason}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without(failed + failure.Reason)}
 	}
 	return MediaStep{Verb: MediaAttach, Hotpluggable: hotpluggable, RequeueAt: deadline}
 }
@@ -223,9 +224,9 @@ func createStep(m *model.Machine, medium *model.Medium, in MediaInput) MediaStep
 	}
 	switch deadline := medium.Since.Add(in.Timeout); {
 	case !in.Now.Before(deadline) && m.MediaFailure.Reason != "":
-		return MediaStep{Verb: MediaFail, Reason: "The import could not start: " + m.MediaFailure.Reason}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without("The import could not start: " + m.MediaFailure.Reason)}
 	case !in.Now.Before(deadline):
-		return MediaStep{Verb: MediaFail, Reason: "The import could not start within " + in.Timeout.String() + "."}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without("The import could not start within " + in.Timeout.String() + ".")}
 	case medium.UserName != "": // the request created the volume, but the watch may be behind
 		return missingVolumeStep(medium, in)
 	case share == ShareOpen:
@@ -248,12 +249,12 @@ func missingVolumeStep(medium *model.Medium, in MediaInput) MediaStep {
 	if deadline := medium.Since.Add(model.OrphanAge); in.Now.Before(deadline) {
 		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
 	}
-	return MediaStep{Verb: MediaFail, Reason: "The image's volume was deleted together with its credentials. Insert the image again."}
+	return MediaStep{Verb: MediaFail, Failure: remedy.Without("The image's volume was deleted together with its credentials. Insert the image again.")}
 }
 
 // timeoutStep waits for a running import, and fails it on a permanent error or a timeout.
 func timeoutStep(v *model.Volume, started time.Time, in MediaInput) MediaStep {
-	reason, since := v.Problem(started, in.Now)
+	problem, since := v.Problem(started, in.Now)
 	deadline := started.Add(in.Timeout)
 	if v.HasNoStorageClass() {
 		if since.IsZero() {
@@ -263,13 +264,13 @@ func timeoutStep(v *model.Volume, started time.Time, in MediaInput) MediaStep {
 	}
 	switch {
 	case v.HasFailedPermanently():
-		return MediaStep{Verb: MediaFail, Reason: reason}
+		return MediaStep{Verb: MediaFail, Failure: problem}
 	case in.Now.Before(deadline):
 		return MediaStep{Verb: MediaWait, RequeueAt: deadline}
-	case reason == "":
-		return MediaStep{Verb: MediaFail, Reason: "The import did not finish within " + in.Timeout.String() + "."}
+	case !problem.Exists():
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without("The import did not finish within " + in.Timeout.String() + ".")}
 	default:
-		return MediaStep{Verb: MediaFail, Reason: "The import timed out after " + deadline.Sub(started).Round(time.Second).String() + ". " + reason}
+		return MediaStep{Verb: MediaFail, Failure: problem.WithPrefix("The import timed out after " + deadline.Sub(started).Round(time.Second).String() + ". ")}
 	}
 }
 
@@ -311,7 +312,7 @@ func UnreadableStep(m *model.Machine, now time.Time, timeout time.Duration) Medi
 	for _, device := range model.MediaDevices {
 		if medium := m.Medium(device); m.IsImportingInto(device) && !medium.IsNewerFormat() {
 			if next.RequeueAt = earliest(next.RequeueAt, medium.Since.Add(timeout)); !now.Before(next.RequeueAt) {
-				return MediaStep{Verb: MediaFail, Device: device, Reason: "The service cannot list and watch the DataVolumes of the namespace."}
+				return MediaStep{Verb: MediaFail, Device: device, Failure: remedy.Without("The service cannot list and watch the DataVolumes of the namespace.")}
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -77,9 +78,9 @@ func cancelsSelectedImport(m *model.Machine, device redfish.MediaID, next *model
 
 // FailStart adds to the patch that fails an import the failure of the start that waits for it, so that the VM does not
 // start without its medium. If none waits, the patch tests that none has begun to.
-func FailStart(m *model.Machine, patch Patch, reason string, now time.Time) Patch {
+func FailStart(m *model.Machine, patch Patch, why remedy.Failure, now time.Time) Patch {
 	if start := m.PendingStart; start.IsWaiting() && !start.IsNewerFormat() {
-		patch.SetAnnotation(m, markers.PowerOn, start.WithOutcome(record.StartFailed, model.ImportFailedPrefix+reason, now).String())
+		patch.SetAnnotation(m, markers.PowerOn, start.WithOutcome(record.StartFailed, model.ImportFailed(why), now).String())
 	} else {
 		patch.Spec = append(patch.Spec, testAnnotation(markers.PowerOn, m.VM.Annotations.PowerOn))
 	}

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -45,6 +46,6 @@ func unschedulableStep(m *model.Machine, device redfish.MediaID, node string, in
 	case ShouldImportAgain(m, device) && medium.AvoidNode == "":
 		return MediaStep{Verb: MediaMove}
 	default:
-		return MediaStep{Verb: MediaFail, Reason: "The image is on storage local to node " + node + ", where the VM cannot run. Insert it again."}
+		return MediaStep{Verb: MediaFail, Failure: remedy.Without("The image is on storage local to node " + node + ", where the VM cannot run. Insert it again.")}
 	}
 }

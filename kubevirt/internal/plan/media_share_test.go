@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -39,7 +40,7 @@ func TestSharedVolumeIsReleasedWhenUnused(t *testing.T) {
 		"attached, also used earlier": {modeltest.SharedMedium(model.MediaReady), append(old, current...), "wait"},
 		"another volume attached":     {modeltest.SharedMedium(model.MediaReady).AsExclusive(), current, "release"},
 		"ejected":                     {modeltest.SharedMedium(model.MediaReady).AsEjected(modeltest.Noon), current, "release"},
-		"failed":                      {modeltest.SharedMedium(model.MediaImporting).AsFailed("no", modeltest.Noon), current, "release"},
+		"failed":                      {modeltest.SharedMedium(model.MediaImporting).AsFailed(remedy.Without("no"), modeltest.Noon), current, "release"},
 		"earlier insertion":           {modeltest.Medium("empty"), old, "release"},
 		"competing insertion":         {modeltest.Medium("empty"), []model.VolumeUser{user(5, "other")}, "release"},
 		"inserted again":              {modeltest.SharedMedium(model.MediaImporting), old, "join"},

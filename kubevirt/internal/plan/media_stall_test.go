@@ -48,7 +48,7 @@ func TestStalledImportIsReportedWithItsCause(t *testing.T) {
 			require.NotEqual(t, snapshot.VersionAt(modeltest.Noon), snapshot.VersionAt(modeltest.Noon.Add(90*time.Second)), "cached responses expire")
 			in := defaultMediaInput
 			in.Now = modeltest.Noon.Add(in.Timeout)
-			require.Contains(t, firstMediaStep(m, in).Reason, tc.cause)
+			require.Contains(t, firstMediaStep(m, in).Failure.String(), tc.cause)
 		})
 	}
 }
@@ -64,7 +64,7 @@ func TestPermanentImporterErrorsEndTheImport(t *testing.T) {
 		v.Running.Message = message
 		step := firstMediaStep(stoppedWithCD(modeltest.Medium("importing"), v), defaultMediaInput)
 		require.Equal(t, MediaFail, step.Verb, message)
-		require.Contains(t, step.Reason, hint)
+		require.Contains(t, step.Failure.String(), hint)
 	}
 }
 
@@ -76,7 +76,7 @@ func TestImportThatAVMIWaitsForTimesOut(t *testing.T) {
 	require.Contains(t, fmt.Sprint(renderSystemAfter(m, 90*time.Second).Status), "not enough free storage")
 	in := defaultMediaInput
 	in.Now = modeltest.Noon.Add(in.Timeout)
-	require.Contains(t, firstMediaStep(m, in).Reason, "not enough free storage")
+	require.Contains(t, firstMediaStep(m, in).Failure.String(), "not enough free storage")
 	m.VMI = nil
 	require.Equal(t, MediaWait, firstMediaStep(m, in).Verb, "without a consumer there is nothing to wait for")
 }

@@ -131,7 +131,7 @@ func TestMediaStepsDependOnTimeAndOptions(t *testing.T) {
 			}
 			step := firstMediaStep(stoppedWithCD(modeltest.Medium(tc.medium), volumes...), tc.input)
 			require.Equal(t, tc.want, formatStep(step))
-			require.Contains(t, step.Reason, tc.wantReason)
+			require.Contains(t, step.Failure.String(), tc.wantReason)
 			if tc.wantRequeue != 0 {
 				require.Equal(t, tc.wantRequeue, step.RequeueAt.Sub(modeltest.Noon))
 			}
@@ -236,7 +236,7 @@ func TestRepeatedStepFailuresEndTheImport(t *testing.T) {
 			step := firstMediaStep(m, defaultMediaInput)
 			require.Equal(t, tc.want, formatStep(step))
 			if tc.want == "fail" && tc.volume != "404" && tc.volume != "deleted" && !tc.newerFormat {
-				require.Contains(t, step.Reason, "denied by webhook")
+				require.Contains(t, step.Failure.String(), "denied by webhook")
 			}
 		})
 	}
@@ -342,7 +342,7 @@ func (d *driveModel) execute(t *testing.T, step MediaStep) {
 		require.Equal(t, model.VolumeSucceeded, d.m.Volume(redfish.MediaCd).Phase)
 		d.setMedium(medium.AsAttached(step.Hotpluggable, modeltest.Noon))
 	case MediaFail:
-		d.setMedium(medium.AsFailed(step.Reason, modeltest.Noon))
+		d.setMedium(medium.AsFailed(step.Failure, modeltest.Noon))
 	case MediaRelease:
 		require.False(t, medium.Is(model.MediaReady) && step.Volume.Insertion == medium.Insertion, "a volume in use is removed")
 		delete(d.volumes, step.Volume.Name)

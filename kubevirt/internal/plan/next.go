@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -99,7 +100,7 @@ type Step struct {
 	// again first.
 	BootsImage bool
 	// OnRefusal, unless nil, returns the step to take if the cluster refuses this one for good.
-	OnRefusal func(reason string) Step
+	OnRefusal func(why remedy.Failure) Step
 	// Log is written when the calls have succeeded, unless it is empty.
 	Log Log
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -21,15 +22,15 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 	case !start.IsWaiting(), start.IsNewerFormat(), !m.VM.Deleted.IsZero():
 		return Step{}
 	case m.WasStoppedSince(start.Baseline):
-		return endStart(m, record.StartCancelled, "Cancelled, because the VM was stopped through Kubernetes.", in.Now)
+		return endStart(m, record.StartCancelled, remedy.Without("Cancelled, because the VM was stopped through Kubernetes."), in.Now)
 	case start.IsStopInFlight(in.Now):
 		return Step{Due: start.NotBefore}
 	case m.BootAction().Is(model.ActionCancelling): // the template still boots the image
 		return waitToStart(m, in.Now)
 	case m.NeedsManualRecovery() && !m.IsActive():
-		return endStart(m, record.StartFailed, model.ManualRecoveryReason, in.Now)
+		return endStart(m, record.StartFailed, remedy.Without(model.ManualRecoveryReason), in.Now)
 	case m.HasStartBegun(), m.HasStartRun():
-		step := endStart(m, record.StartDone, "", in.Now)
+		step := endStart(m, record.StartDone, remedy.Failure{}, in.Now)
 		step.ReadsLive = !m.HasRequest(model.ActionStart) // the VMI watch may be behind
 		return step
 	case start.HidesStop(m.VM.RunStrategy):
@@ -52,17 +53,17 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 	}
 	return Step{
 		Calls: calls, Log: Log{Message: "reconciled pending start"},
-		OnRefusal: func(reason string) Step { return endStart(m, record.StartFailed, reason, in.Now) },
+		OnRefusal: func(why remedy.Failure) Step { return endStart(m, record.StartFailed, why, in.Now) },
 	}
 }
 
-func endStart(m *model.Machine, outcome record.StartState, reason string, now time.Time) Step {
+func endStart(m *model.Machine, outcome record.StartState, why remedy.Failure, now time.Time) Step {
 	step := Step{
-		Calls: []Call{{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(outcome, reason, now), TestsVersion: true}},
-		Log:   Log{Message: "reconciled pending start", Reason: reason},
+		Calls: []Call{{Verb: Annotate, PendingStart: m.PendingStart.WithOutcome(outcome, why, now), TestsVersion: true}},
+		Log:   Log{Message: "reconciled pending start", Reason: why.String()},
 	}
 	if outcome == record.StartFailed {
-		step.Log = Log{Message: StartFailedMessage, Reason: reason, IsWarning: true}
+		step.Log = Log{Message: StartFailedMessage, Reason: why.String(), IsWarning: true}
 	}
 	return step
 }
@@ -95,7 +96,7 @@ func startCall(m *model.Machine, now time.Time) (call Call, ok bool) {
 		start.LastRun = ""
 		return Call{Verb: SetStrategy, RunStrategy: model.Halted, SavedStrategy: savedStrategy(m), PendingStart: &start}, true
 	case strategy == model.Halted && !m.NeedsStartRequest(m.UserStrategy()):
-		return Call{Verb: SetStrategy, RunStrategy: m.UserStrategy(), PendingStart: start.WithOutcome(record.StartDone, "", now)}, true
+		return Call{Verb: SetStrategy, RunStrategy: m.UserStrategy(), PendingStart: start.WithOutcome(record.StartDone, remedy.Failure{}, now)}, true
 	case strategy == model.Halted:
 		start.Strategy = m.UserStrategy()
 		start.LastRun = m.LastRun()
@@ -129,7 +130,7 @@ func waitToStart(m *model.Machine, now time.Time) Step {
 	if deadline := m.PendingStart.Since.Add(timeout); now.Before(deadline) {
 		return Step{Due: deadline}
 	}
-	return endStart(m, record.StartFailed, "The previous VMI did not end within "+timeout.String()+". Check its node, then power on again.", now)
+	return endStart(m, record.StartFailed, remedy.Without("The previous VMI did not end within "+timeout.String()+". Check its node, then power on again."), now)
 }
 
 // bootMediumFailed reports whether the override targets the virtual CD and its import has failed.
@@ -151,13 +152,13 @@ func stuckStartStep(m *model.Machine, in Input) Step {
 	}
 	r := in.planner(m)
 	calls := r.startLater(r.haltCalls(false)...)
-	var reason string
+	var why remedy.Failure
 	if bootMediumFailed(m) {
-		reason = model.ImportFailedPrefix + m.Medium(redfish.MediaCd).Message
-		calls[0].PendingStart = calls[0].PendingStart.WithOutcome(record.StartFailed, reason, in.Now)
+		why = model.ImportFailed(m.Medium(redfish.MediaCd).Failure())
+		calls[0].PendingStart = calls[0].PendingStart.WithOutcome(record.StartFailed, why, in.Now)
 	}
 	// An eject must never stop a running guest, hence the live read.
-	return Step{Calls: calls, ReadsLive: true, Log: Log{Message: "aborted a start that waited for a missing medium", Reason: reason, IsWarning: true}}
+	return Step{Calls: calls, ReadsLive: true, Log: Log{Message: "aborted a start that waited for a missing medium", Reason: why.String(), IsWarning: true}}
 }
 
 // staleStrategyStep removes a saved run strategy that would be wrong after the next stop.
@@ -168,5 +169,5 @@ func staleStrategyStep(m *model.Machine, _ Input) Step {
 	patch := Patch{Spec: []Operation{testRunStrategy(m)}}
 	patch.SetAnnotation(m, markers.StoppedRunStrategy, "")
 	// A refusal is not worth repeating before the VM changes.
-	return Step{Calls: patchCalls(patch), OnRefusal: func(string) Step { return Step{} }}
+	return Step{Calls: patchCalls(patch), OnRefusal: func(remedy.Failure) Step { return Step{} }}
 }

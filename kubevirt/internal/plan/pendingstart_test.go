@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -67,7 +68,7 @@ func TestPowerOnWaitsForTheLockOfACancelledStart(t *testing.T) {
 	m := modeltest.Machine(model.Halted, "ended")
 	m.PendingStart = modeltest.PendingStart("old")
 	m.PendingStart.NotBefore = modeltest.Noon.Add(time.Second)
-	m.PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, "", modeltest.Noon)
+	m.PendingStart = m.PendingStart.WithOutcome(record.StartCancelled, remedy.Failure{}, modeltest.Noon)
 
 	p := Reset(m, "On", defaultResetInput)
 

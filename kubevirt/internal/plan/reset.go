@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -16,8 +17,8 @@ type Plan struct {
 	Task string
 	// IsVisible reports whether a machine reflects the calls. The response waits for that.
 	IsVisible func(*model.Machine) bool
-	// Rejection says why the VM's state does not allow the reset, or is empty.
-	Rejection string
+	// Rejection says why the VM's state does not allow the reset, if it does not.
+	Rejection remedy.Failure
 	// Postponement says why the reset is not possible yet, or is empty.
 	Postponement string
 }
@@ -55,19 +56,19 @@ func Reset(m *model.Machine, resetType redfish.ResetType, in ResetInput) Plan {
 	r := resetPlanner{m: m, resetType: resetType, ResetInput: in}
 	switch {
 	case !m.VM.Deleted.IsZero() && (resetType != redfish.ResetForceOff || !r.isOn()): // its guest can still be fenced
-		return Plan{Rejection: "The VM is being deleted."}
+		return Plan{Rejection: remedy.Without("The VM is being deleted.")}
 	case m.VM.RunStrategy == model.WaitAsReceiver:
-		return Plan{Rejection: "The VM is waiting to receive a migration."}
+		return Plan{Rejection: remedy.Without("The VM is waiting to receive a migration.")}
 	case r.isOwnStartAborted():
 		return Plan{Task: r.TaskID}
 	}
 	p := r.plan()
 	if bootMediumFailed(m) && p.startsVM() {
-		return Plan{Rejection: "The VM is set to boot from its CD: insert an image again, eject it, or disable the boot override. " +
-			model.ImportFailedPrefix + m.Medium(redfish.MediaCd).Message}
+		const ways = "The VM is set to boot from its CD: insert an image again, eject it, or disable the boot override. "
+		return Plan{Rejection: model.ImportFailed(m.Medium(redfish.MediaCd).Failure()).WithPrefix(ways)}
 	}
 	if m.NeedsManualRecovery() && p.startsVM() {
-		return Plan{Rejection: model.ManualRecoveryReason}
+		return Plan{Rejection: remedy.Without(model.ManualRecoveryReason)}
 	}
 	if r.overtakesBootAction(p) {
 		p = r.cancellingBootAction(p)
@@ -139,7 +140,7 @@ func (r resetPlanner) plan() Plan {
 	case redfish.ResetResume:
 		return r.resume()
 	default:
-		return Plan{Rejection: "The reset type is unknown."}
+		return Plan{Rejection: remedy.Without("The reset type is unknown.")}
 	}
 }
 
@@ -243,7 +244,7 @@ func (r resetPlanner) pause() Plan {
 	case m.IsPaused() && !m.IsStopping():
 		return Plan{}
 	case !m.IsActive() || m.IsStopping() || m.VMI.Phase != model.PhaseRunning:
-		return Plan{Rejection: "Only a running VM can be paused."}
+		return Plan{Rejection: remedy.Without("Only a running VM can be paused.")}
 	}
 	return Plan{Calls: []Call{{Verb: Pause}}, IsVisible: (*model.Machine).IsPaused}
 }
@@ -256,5 +257,5 @@ func (r resetPlanner) resume() Plan {
 	case m.IsActive() && !m.IsStopping() && m.VMI.Phase == model.PhaseRunning:
 		return Plan{}
 	}
-	return Plan{Rejection: "Only a paused VM can be resumed."}
+	return Plan{Rejection: remedy.Without("Only a paused VM can be resumed.")}
 }

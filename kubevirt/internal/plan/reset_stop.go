@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -15,7 +16,7 @@ func (r resetPlanner) powerOff(force bool) Plan {
 		calls = append(calls, Call{Verb: PatchTemplate, Patch: removeRestart(m)})
 	}
 	if m.PendingStart.IsWaiting() {
-		cancelled := m.PendingStart.WithOutcome(record.StartCancelled, "Cancelled by "+string(r.resetType)+".", r.Now)
+		cancelled := m.PendingStart.WithOutcome(record.StartCancelled, remedy.Without("Cancelled by "+string(r.resetType)+"."), r.Now)
 		calls = append(calls, Call{Verb: Annotate, PendingStart: cancelled, TestsVersion: true})
 	}
 	if m.HasRequest(model.ActionStart) && !r.stopReplacesRequests(force) {

@@ -117,9 +117,9 @@ func TestSpecRunningHasTheSamePlanAsItsRunStrategy(t *testing.T) {
 
 func TestEveryListedResetIsKnown(t *testing.T) {
 	for _, resetType := range model.ResetTypes {
-		require.NotContains(t, Reset(modeltest.Machine(model.Always, "running"), resetType, ResetInput{Allowed: allPermissions}).Rejection, "unknown")
+		require.NotContains(t, Reset(modeltest.Machine(model.Always, "running"), resetType, ResetInput{Allowed: allPermissions}).Rejection.String(), "unknown")
 	}
-	require.Contains(t, Reset(modeltest.Machine(model.Always, "running"), redfish.ResetType("Nmi"), ResetInput{Allowed: allPermissions}).Rejection, "unknown")
+	require.Contains(t, Reset(modeltest.Machine(model.Always, "running"), redfish.ResetType("Nmi"), ResetInput{Allowed: allPermissions}).Rejection.String(), "unknown")
 }
 
 func TestStartRestoresTheRunStrategy(t *testing.T) {
@@ -234,7 +234,7 @@ func TestStartFromAFailedCDIsRejected(t *testing.T) {
 	isRejected := func(m *model.Machine, target redfish.BootSource, resetType redfish.ResetType) bool {
 		m = modeltest.WithCD(m, modeltest.Medium("failed"))
 		m.Boot = &model.BootState{Version: model.BootStateVersion, Enabled: redfish.BootOnce, Target: target}
-		return Reset(m, resetType, defaultResetInput).Rejection != ""
+		return Reset(m, resetType, defaultResetInput).Rejection.Exists()
 	}
 	require.True(t, isRejected(modeltest.Machine(model.Halted, "ended"), redfish.BootCd, redfish.ResetOn))
 	require.True(t, isRejected(modeltest.Machine(model.Halted, "stopping"), redfish.BootCd, redfish.ResetOn))

@@ -36,6 +36,7 @@ func bootActionTask(m *model.Machine, now time.Time) *redfish.Task {
 	}
 	t.Ended = a.Ended
 	t.Message = cmp.Or(a.Message, t.Message)
+	t.Remedy = a.Remedy
 	return unlessExpired(t, now)
 }
 

@@ -65,9 +65,9 @@ func stoppedStatus(m *model.Machine) redfish.Status {
 	case m.NeedsManualRecovery():
 		return degradedStatus(redfish.HealthCritical, model.ManualRecoveryReason, time.Time{})
 	case m.VMI == nil && m.PendingStart != nil && m.PendingStart.State == record.StartFailed:
-		return degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Message, m.PendingStart.Ended)
+		return degradedStatus(redfish.HealthWarning, "The pending start failed: "+m.PendingStart.Failure().String(), m.PendingStart.Ended)
 	case m.VMI == nil && failed != nil:
-		return degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Message, failed.Ended)
+		return degradedStatus(redfish.HealthWarning, "The last import of an image failed: "+failed.Failure().String(), failed.Ended)
 	case m.Intent().Power == record.Held:
 		status := healthy
 		message := "The installer has ended. The VM starts from its disk within " + model.MaxHoldOff.String() + ", unless it is powered on or off before."

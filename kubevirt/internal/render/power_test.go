@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
@@ -29,7 +30,7 @@ func markDeleted(m *model.Machine) { m.VM.Deleted = modeltest.Noon }
 
 func withStartOutcome(state record.StartState, message string) func(m *model.Machine) {
 	return func(m *model.Machine) {
-		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, message, modeltest.Noon)
+		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, remedy.Without(message), modeltest.Noon)
 	}
 }
 

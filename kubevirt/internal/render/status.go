@@ -50,7 +50,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 		add(newCondition(redfish.HealthWarning, startErrorMessage(c), c.Since))
 	}
 	if failed := failedMedium(m); failed != nil && m.IsActive() {
-		add(newCondition(redfish.HealthWarning, model.ImportFailedPrefix+failed.Message, failed.Ended))
+		add(newCondition(redfish.HealthWarning, model.ImportFailed(failed.Failure()).String(), failed.Ended))
 	}
 	if action := m.BootAction(); action.Is(model.ActionImporting) {
 		const pending = "An image is being imported, and the VM will then boot from it. To prevent that, cancel the task or power the VM off."

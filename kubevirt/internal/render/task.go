@@ -46,7 +46,7 @@ func startTask(m *model.Machine, now time.Time) *redfish.Task {
 	if p == nil || m.VM == nil || !p.IsWaiting() && now.Sub(p.Ended) > taskRetention {
 		return nil
 	}
-	t := &redfish.Task{ID: m.TaskID(m.PendingStart.ID), Name: "Reset " + p.Reset, Started: p.Since, Ended: p.Ended, Message: p.Message}
+	t := &redfish.Task{ID: m.TaskID(m.PendingStart.ID), Name: "Reset " + p.Reset, Started: p.Since, Ended: p.Ended, Message: p.Message, Remedy: p.Remedy}
 	t.Work.Action = startAction(redfish.ResetType(p.Reset))
 	switch p.State {
 	case record.StartWaiting:
@@ -97,6 +97,7 @@ func mediaTask(m *model.Machine, device redfish.MediaID, now time.Time) *redfish
 		t.State, t.Message = redfish.TaskCancelled, "The medium was ejected before its import finished."
 	case importFailed(medium):
 		t.State, t.Failed = redfish.TaskException, true
+		t.Remedy = medium.Remedy
 	default:
 		t.State = redfish.TaskCompleted
 	}
@@ -115,6 +116,7 @@ func deferredTask(m *model.Machine, device redfish.MediaID, now time.Time) *redf
 	switch v := m.Volume(device); {
 	case importFailed(medium):
 		t.State, t.Failed, t.Ended, t.Message = redfish.TaskException, true, medium.Ended, medium.Message
+		t.Remedy = medium.Remedy
 	case v == nil, !medium.Is(model.MediaReady):
 		return nil
 	case v.Phase == model.VolumeSucceeded:

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -28,7 +29,7 @@ func TestTaskFollowsTheAnnotation(t *testing.T) {
 		"exploded":            {redfish.TaskException, true},
 	}
 	for state, tc := range tests {
-		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, "reason", modeltest.Noon)
+		m.PendingStart = modeltest.PendingStart("old").WithOutcome(state, remedy.Without("reason"), modeltest.Noon)
 		require.Equal(t, &redfish.Task{
 			Work: risk.Work{Action: risk.Start},
 			ID:   "cp1.node-0.old", Name: "Reset On", State: tc.state, Failed: tc.failed, Started: modeltest.Noon, Ended: modeltest.Noon, Message: "reason",

@@ -45,7 +45,7 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 		s.State = redfish.StateDisabled
 	case medium.Is(model.MediaFailed):
 		s.State, s.Health = redfish.StateDisabled, redfish.HealthCritical
-		add(newCondition(redfish.HealthCritical, medium.Message, medium.Ended))
+		add(newCondition(redfish.HealthCritical, medium.Failure().String(), medium.Ended))
 	case medium.Is(model.MediaImporting):
 		s.State = redfish.StateStarting
 	case !m.HasVolume(device):

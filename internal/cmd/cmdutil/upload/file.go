@@ -49,7 +49,7 @@ func open(path string) (*File, error) {
 	}
 	image, err := iso.Inspect(file, info.Size())
 	if image.Compression != "" { // CDI could unpack it, but the volume is sized for the file as it is
-		err = iso.Defect("The image is compressed with " + image.Compression + ". Unpack the ISO image first.")
+		err = iso.Defect{Reason: "The image is compressed with " + image.Compression + ". Unpack the ISO image first."}
 	}
 	if err != nil {
 		_ = file.Close()
