@@ -239,7 +239,7 @@ func TestEjectCancelsAPendingBootAndKeepsTheGuest(t *testing.T) {
 	defer f.images.blockDownload("/slow.iso")()
 	for _, drive := range []string{"loaded", "empty"} {
 		task := f.boot(t, "/slow.iso", redfish.ResetForceRestart)
-		require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaUSB))
+		require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaUSB, nil))
 		require.Equal(t, "the virtual CD", f.node0(t).Describe().KubeVirt.Report.NextBoot[0], drive)
 
 		f.eject(t, "node-0")

@@ -33,6 +33,9 @@ func (s *system) Configure(ctx context.Context, change redfish.Change) error {
 		if err != nil {
 			return err
 		}
+		if err := b.checkChange(ctx, m, resolved, patch); err != nil {
+			return err
+		}
 		return b.client.ClassifyError(plan.Call{Verb: plan.PatchTemplate}, b.client.PatchVM(ctx, m, patch))
 	})
 }

@@ -115,7 +115,7 @@ func (b *Backend) insert(t *testing.T, name, image string) redfish.TaskID {
 
 func (b *Backend) eject(t *testing.T, name string) {
 	t.Helper()
-	require.NoError(t, b.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd))
+	require.NoError(t, b.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd, nil))
 }
 
 func hasCDState(state model.MediaState) func(m *model.Machine) bool {

@@ -107,7 +107,7 @@ func TestRequestsMigrateLegacyStateImmediately(t *testing.T) {
 			_, _, err := m.Reset(t.Context(), redfish.ResetForceOff, nil)
 			return err
 		},
-		"eject":  func(m redfish.Machine) error { return m.EjectMedia(t.Context(), redfish.MediaCd) },
+		"eject":  func(m redfish.Machine) error { return m.EjectMedia(t.Context(), redfish.MediaCd, nil) },
 		"verify": func(m redfish.Machine) error { return m.VerifyMedia(t.Context(), redfish.MediaCd, false) },
 		"insert": func(m redfish.Machine) error {
 			_, err := m.InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: modeltest.ImageURL})

@@ -9,10 +9,12 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/consent"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -162,10 +164,16 @@ func (b *Backend) takeStep(ctx context.Context, m *model.Machine, step plan.Step
 // bootImage applies a KubeVirt.BootImage. It repeats the checks whose results can have changed during the import.
 func (b *Backend) bootImage(ctx context.Context, m *model.Machine, in plan.Input) error {
 	action := m.BootAction()
+	request := b.newBootRequest(action.Reset, action.Accepted, consent.Check.PendingBoot)
+	// Whoever sees the VM can read a refusal in its task, so that must name no other VM.
+	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
+	if err := withoutGrants.checkConsent(ctx, m, request); err != nil {
+		return err
+	}
 	if err := b.bootActions.CheckData(ctx, m, action.OverwriteData); err != nil {
 		return err
 	}
-	m, release, err := b.claimReset(ctx, m, resetRequest{action.Reset, action.Accepted})
+	m, release, err := withoutGrants.claimReset(ctx, request)
 	if err != nil {
 		return err
 	}

@@ -234,7 +234,7 @@ func TestImportAndStartWaitForASnapshot(t *testing.T) {
 	require.NotNil(t, b.waitFor(t, "node-1", hasRun).VMI.Hardware.Drive(redfish.MediaCd))
 
 	s.setInProgress(t, "node-1", "snapshot", true)
-	err := b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaCd)
+	err := b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaCd, nil)
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 	require.ErrorContains(t, err, `until snapshot "nightly" completes`)
 }
@@ -249,7 +249,7 @@ func TestChangesDuringARestoreArePostponed(t *testing.T) {
 	_, insertErr := system.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: "http://127.0.0.1/a.iso"})
 	for _, err := range []error{
 		insertErr,
-		system.EjectMedia(t.Context(), redfish.MediaCd),
+		system.EjectMedia(t.Context(), redfish.MediaCd, nil),
 		system.Configure(t.Context(), modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe)),
 		b.tryReset(t, "node-1", redfish.ResetOn),
 	} {

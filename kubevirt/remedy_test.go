@@ -45,6 +45,6 @@ func TestLongHostNameDoesNotCutOffTheRemedyOfAnInsertion(t *testing.T) {
 
 	status := f.node0(t).Describe().Media[0].Status
 	require.Contains(t, status.Conditions[0].Message, remedy.TrustImageCA.Text())
-	require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaCd))
+	require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil))
 	f.requireRemedy(t, task, remedy.TrustImageCA)
 }

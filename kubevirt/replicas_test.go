@@ -76,14 +76,14 @@ func TestBootAndMediaChangesAreDecidedOnLiveState(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, task, "the image is inserted, although its DataVolume is not cached")
 
-	require.NoError(t, current.node0(t).EjectMedia(t.Context(), redfish.MediaCd))
+	require.NoError(t, current.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil))
 	_, err = insert(lagging, "/b.iso")
 	require.NoError(t, err, "the device is empty")
 
-	require.NoError(t, lagging.node0(t).EjectMedia(t.Context(), redfish.MediaCd))
+	require.NoError(t, lagging.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil))
 	_, err = insert(current, "/a.iso")
 	require.NoError(t, err)
-	require.NoError(t, lagging.node0(t).EjectMedia(t.Context(), redfish.MediaCd))
+	require.NoError(t, lagging.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil))
 	current.waitForNode0(t, hasCDState(model.MediaEmpty))
 }
 
@@ -95,7 +95,7 @@ func TestChangesFailWithoutALiveRead(t *testing.T) {
 		b.waitForNode0(t, isOn)
 		s.Faults().Add(sim.Rule{Verb: "list", Resource: resource, Status: http.StatusInternalServerError})
 		require.ErrorIs(t, b.tryReset(t, "node-0", redfish.ResetOn), redfish.ErrUnavailable)
-		require.ErrorIs(t, b.node0(t).EjectMedia(t.Context(), redfish.MediaCd), redfish.ErrUnavailable)
+		require.ErrorIs(t, b.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil), redfish.ErrUnavailable)
 		require.ErrorIs(t, b.node0(t).Configure(t.Context(), redfish.Change{Enabled: new(redfish.BootDisabled)}), redfish.ErrUnavailable)
 		_, err := b.Task(t.Context(), modeltest.Principal("cp1"), "cp1.node-0.abc")
 		require.ErrorIs(t, err, redfish.ErrUnavailable)

@@ -18,7 +18,8 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType, accepte
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", "", err
 	}
-	reset, err := s.beginReset(ctx, resetRequest{resetType, accepted})
+	request := newResetRequest(resetType, accepted)
+	reset, err := s.beginReset(ctx, request)
 	if err != nil {
 		return "", "", err
 	}
@@ -27,29 +28,36 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType, accepte
 	if !m.IsVM(s.VM.UID) {
 		err = redfish.ErrNotFound
 	} else if m, err = s.backend.migrateLegacyNow(ctx, m, true); err == nil {
-		task, err = s.backend.performReset(ctx, m, resetType)
+		task, err = s.performReset(ctx, m, request)
 	}
-	reset.claim.release(ctx, err)
+	reset.claim.Release(ctx, err)
 	return task, warning, err
 }
 
 // performReset executes a reset. One that is refused leaves the VMI as it was.
-func (b *Backend) performReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (task redfish.TaskID, err error) {
-	if plan.StartsVM(initial, resetType, b.client.PowerPermissions(initial.Namespace)) {
+func (s *system) performReset(ctx context.Context, initial *model.Machine, request resetRequest) (task redfish.TaskID, err error) {
+	b := s.backend
+	resetType := request.resetType
+	if plan.StartsVM(initial, resetType, b.client.PowerPermissions(initial.Namespace)) && len(plan.ImportRetries(initial)) > 0 {
+		if err := s.checkConsent(ctx, initial, request); err != nil { // the new import may load an installer
+			return "", err
+		}
 		if initial, err = b.media.RetryImports(ctx, initial); err != nil {
 			return "", err
 		}
 	}
-	task, err = b.retryReset(ctx, initial, resetType)
+	task, err = s.retryReset(ctx, initial, request)
 	refused := errors.Is(err, redfish.ErrConflict) || errors.Is(err, redfish.ErrForbidden) || errors.Is(err, kubeapi.ErrPostponed)
 	if refused && plan.IsForced(resetType) && b.client.RestoreGracePeriod(ctx, initial) {
-		return b.retryReset(ctx, b.store.Get(initial.Key), resetType) // the refusal has just ended
+		return s.retryReset(ctx, b.store.Get(initial.Key), request) // the refusal has just ended
 	}
 	return task, err
 }
 
 // retryReset plans again after a conflict or a denial that has a fallback.
-func (b *Backend) retryReset(ctx context.Context, initial *model.Machine, resetType redfish.ResetType) (task redfish.TaskID, err error) {
+func (s *system) retryReset(ctx context.Context, initial *model.Machine, request resetRequest) (task redfish.TaskID, err error) {
+	b := s.backend
+	resetType := request.resetType
 	if !initial.HasVM() {
 		return "", redfish.ErrNotFound
 	}
@@ -60,6 +68,9 @@ func (b *Backend) retryReset(ctx context.Context, initial *model.Machine, resetT
 		}
 		if isRestartType(resetType) && hasRestarted(initial, m) {
 			return nil
+		}
+		if err := s.checkConsent(ctx, m, request); err != nil {
+			return err
 		}
 		p, err := b.client.ExecuteReset(ctx, m, resetType, b.resetInput(ctx, m, id))
 		if err != nil {

@@ -9,14 +9,11 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/consent"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -35,29 +32,33 @@ func isDisruptive(resetType redfish.ResetType) bool {
 	return resetType != redfish.ResetOn && resetType != redfish.ResetForceOn && resetType != redfish.ResetResume
 }
 
-// resetRequest is a reset, with the risks that its client has accepted.
-type resetRequest struct {
-	resetType redfish.ResetType
-	accepted  risk.Accepted
+// mustKeepQuorum reports whether the request's own list rules out that it ends quorum, whatever the VM's protection.
+func (r resetRequest) mustKeepQuorum(m *model.Machine) bool {
+	refusesLoss := r.accepted != nil && !r.accepted.Has(risk.QuorumLoss)
+	return refusesLoss && isDisruptive(r.resetType) && render.CanDisrupt(m)
 }
 
-// isProtected reports whether reset protection must count the other members before this reset.
-func (r resetRequest) isProtected(m *model.Machine) bool {
-	return isDisruptive(r.resetType) && m.HasResetProtection()
+// needsCount reports whether the other members must be counted before this reset.
+func (r resetRequest) needsCount(m *model.Machine) bool {
+	return isDisruptive(r.resetType) && m.HasResetProtection() || r.mustKeepQuorum(m)
 }
 
 // mayBeRefused reports whether that count can lead to more than a warning.
 func (r resetRequest) mayBeRefused(m *model.Machine) bool {
-	return isDisruptive(r.resetType) && m.MayRefuseReset() && !r.accepted.Has(risk.QuorumLoss)
+	isProtected := isDisruptive(r.resetType) && m.MayRefuseReset() && !r.accepted.Has(risk.QuorumLoss)
+	return isProtected || r.mustKeepQuorum(m)
 }
 
-// liveCount is a live read of a protected member's control plane. Both the refusal and the warning come from it.
+// liveCount is a live read of a member's control plane. Both the refusal and the warning come from it.
 type liveCount struct {
 	member *model.Machine
 	quorum model.Quorum
 	// down names the other members that will not go on voting.
 	down []string
-	// claimHolder is the first annotated member, where all replicas keep the [resetClaim], also those of 81e7ac00.
+	// unknown counts those of them whose guest the controller has yet to judge.
+	unknown uint8
+	// claimHolder is the first annotated member, where all replicas keep the [apply.ResetClaim], also those of 81e7ac00. If none is
+	// annotated, it is the first member.
 	claimHolder apply.Member
 	// claimed is another member that is about to go down, but does not show that yet. It may be nil.
 	claimed *model.Machine
@@ -70,6 +71,9 @@ func newLiveCount(m *model.Machine, machines []*model.Machine, holder apply.Memb
 	for _, other := range machines {
 		if other.Key != m.Key && other.IsVoting() && other.VMI.UID == claimed {
 			count.claimed = other
+		}
+		if slices.Contains(count.down, other.Name) && other.MemberPhase() == record.MemberUnknown && !other.IsVoting() {
+			count.unknown++
 		}
 	}
 	return count
@@ -85,29 +89,29 @@ func (c *liveCount) needsClaim() bool {
 type allowedReset struct {
 	// machine has been read live.
 	machine *model.Machine
-	// count is nil if the machine is not protected.
+	// count is nil if the reset needs none.
 	count *liveCount
-	// claim may be nil. The caller passes the reset's result to its release method.
-	claim *resetClaim
+	// claim may be nil. The caller passes the reset's result to its Release method.
+	claim *apply.ResetClaim
 }
 
-// beginReset returns an error unless reset protection allows the reset.
+// beginReset returns an error unless the other members of the control plane can spare this one.
 func (s *system) beginReset(ctx context.Context, request resetRequest) (_ allowedReset, err error) {
 	m := s.Machine
-	if !request.isProtected(m) {
-		if m, err = s.readLive(ctx); err != nil || !request.isProtected(m) {
+	if !request.needsCount(m) {
+		if m, err = s.readLive(ctx); err != nil || !request.needsCount(m) {
 			return allowedReset{machine: m}, err
 		}
 	}
 	for range maxClaimAttempts {
 		var count *liveCount
-		if m, count, err = s.countMembers(ctx, m.ControlPlane(), request); err != nil || !request.isProtected(m) {
+		if m, count, err = s.countMembers(ctx, m.ControlPlane(), request); err != nil || !request.needsCount(m) {
 			return allowedReset{machine: m}, err
 		}
 		if count == nil {
 			continue
 		}
-		if err := s.enforceProtection(count, request); err != nil {
+		if err := s.checkCount(ctx, count, request); err != nil {
 			return allowedReset{}, err
 		}
 		var reset allowedReset
@@ -128,11 +132,13 @@ var errOtherResetPending = errors.New("another member's reset does not show yet"
 func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRequest) (allowedReset, error) {
 	b := s.backend
 	m := count.member
-	if !request.mayBeRefused(m) {
+	countsForOthers := m.IsVoting() || m.HasResetProtection()
+	if !request.mayBeRefused(m) || !countsForOthers {
 		return allowedReset{machine: m, count: count}, nil
 	}
-	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting or evicted.
-	if count.claimed != nil && m.Protection() == model.ProtectionDefault {
+	// A claim does not say whether its member will stay off, which refuses nothing, or is restarting or evicted. And
+	// replacing it would hide that member from a third reset.
+	if count.claimed != nil && (m.Protection() == model.ProtectionDefault || request.mustKeepQuorum(m)) {
 		ctx, cancel := context.WithTimeout(ctx, liveReadAfter)
 		defer cancel()
 		b.store.Await(ctx, count.claimed.Key, func(other *model.Machine) bool { return !other.HasVM() || !other.IsVoting() })
@@ -141,16 +147,15 @@ func (s *system) takeTurn(ctx context.Context, count *liveCount, request resetRe
 	if !count.needsClaim() {
 		return allowedReset{machine: m, count: count}, nil
 	}
-	value := record.ResetClaim(m.VMI.UID, b.Now().Add(record.ResetClaimTTL))
-	claim := &resetClaim{backend: b, on: count.claimHolder.Machine, member: m.Key, value: value}
-	err := b.client.SendPatch(ctx, claim.on, "", plan.ClaimOps(count.claimHolder.ClaimVersion, claim.value))
-	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, b.client.ClassifyError(plan.Call{Verb: plan.Annotate}, err)
+	claim, err := b.client.ClaimReset(ctx, m, count.claimHolder)
+	return allowedReset{machine: b.store.Get(m.Key), count: count, claim: claim}, err
 }
 
-// checkReset returns the warning or the refusal that the reset of the live machine would get now. It claims nothing.
+// checkReset returns the warning or the refusal that the reset of the live machine would get now. It claims nothing, and
+// leaves the refusal of a request with a list to [system.checkConsent].
 func (s *system) checkReset(ctx context.Context, m *model.Machine, request resetRequest) (warning string, err error) {
 	var count *liveCount
-	if request.mayBeRefused(m) {
+	if request.accepted == nil && request.mayBeRefused(m) {
 		m, count, err = s.countMembers(ctx, m.ControlPlane(), request)
 	}
 	if count != nil {
@@ -170,24 +175,23 @@ func (b *Backend) resetWarning(ctx context.Context, reset allowedReset, resetTyp
 	return render.DisruptionWarning(reset.count.member, reset.count.quorum)
 }
 
-// claimReset is beginReset for the reconciler. Whoever sees the VM can read a refusal in its task, so that names no
-// other VM.
-func (b *Backend) claimReset(ctx context.Context, m *model.Machine, request resetRequest) (*model.Machine, func(context.Context, error), error) {
-	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
-	reset, err := withoutGrants.beginReset(ctx, request)
+// claimReset is beginReset for the reconciler.
+func (s *system) claimReset(ctx context.Context, request resetRequest) (*model.Machine, func(context.Context, error), error) {
+	m := s.Machine
+	reset, err := s.beginReset(ctx, request)
 	if err != nil {
 		return nil, nil, err
 	}
 	claim := reset.claim
 	current := reset.machine
-	holdsClaim := claim != nil && claim.on.Key == m.Key && claim.on.HasVersionsOf(m)
+	holdsClaim := claim != nil && claim.On.Key == m.Key && claim.On.HasVersionsOf(m)
 	if holdsClaim && current.HasVM() && len(current.VM.Requests) == 0 {
 		m = m.WithVMVersion(current.VM.ResourceVersion) // the claim is on this VM, and must not count as a change
 	}
-	return m, claim.release, nil
+	return m, claim.Release, nil
 }
 
-// countMembers returns the live machine. The count is nil if that is no longer a protected member of this control plane, or
+// countMembers returns the live machine. The count is nil if that is no longer a member that needs one, or
 // if the members must be read again.
 func (s *system) countMembers(ctx context.Context, cluster string, request resetRequest) (*model.Machine, *liveCount, error) {
 	members, err := s.backend.client.ReadMembers(ctx, s.Namespace, cluster)
@@ -200,7 +204,7 @@ func (s *system) countMembers(ctx context.Context, cluster string, request reset
 		return m, nil, err
 	}
 	m, err := s.ifVisible(members[i].Machine)
-	if err != nil || !m.HasResetProtection() {
+	if err != nil || !request.needsCount(m) {
 		return m, nil, err
 	}
 	machines := make([]*model.Machine, len(members))
@@ -213,7 +217,8 @@ func (s *system) countMembers(ctx context.Context, cluster string, request reset
 		}
 		machines[i] = m // its own eviction is no reason to refuse
 	}
-	holder := members[slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })]
+	firstAnnotated := slices.IndexFunc(members, func(m apply.Member) bool { return m.VM.Protection != model.ProtectionOff })
+	holder := members[max(firstAnnotated, 0)]
 	count := newLiveCount(m, machines, holder, s.backend.Now())
 	// A member that was powered off after its VM was read looks evicted, and only the default rule tells those apart.
 	if request.mayBeRefused(m) && m.Protection() == model.ProtectionDefault && count.quorum.RefusesReset(m) {
@@ -235,8 +240,8 @@ func (s *system) enforceProtection(count *liveCount, request resetRequest) error
 		subject = "a control plane node that is none of this control plane's VMs"
 	}
 	reason := "Reset protection: " + subject + " is down or not known to be healthy" + s.listVisible(count.down) +
-		", so this reset could break etcd quorum. Retry when all other members are healthy."
-	return redfish.Refuse(redfish.ErrConflict, remedy.AcceptQuorumLoss.For(reason))
+		", so this reset could break etcd quorum (risk QuorumLoss). Retry when all other members are healthy."
+	return consent.Refusal([]risk.Risk{risk.New(risk.QuorumLoss, reason, "")})
 }
 
 // logRiskyReset records an allowed reset if another voter is down or about to be.
@@ -259,25 +264,4 @@ func (s *system) listVisible(names []string) string {
 		return ""
 	}
 	return " (" + strings.Join(visible, ", ") + ")"
-}
-
-// resetClaim announces a reset that has been allowed but may not show yet. All replicas write it to the first member,
-// and only if that is unchanged since they read the members, so of two concurrent resets one sees the other. The eviction
-// guard does the same.
-type resetClaim struct {
-	backend *Backend
-	on      *model.Machine
-	member  model.Key
-	value   string
-}
-
-// release removes the claim if the reset shows or has certainly failed. Otherwise the claim expires.
-func (c *resetClaim) release(ctx context.Context, outcome error) {
-	unknown := errors.Is(outcome, redfish.ErrUnavailable) && !errors.Is(outcome, kubeapi.ErrPostponed)
-	if c == nil || c.backend.store.Get(c.member).IsReady() && (outcome == nil || unknown) {
-		return
-	}
-	if err := c.backend.client.SendPatch(ctx, c.on, "", plan.ReleaseClaimOps(c.value)); err != nil {
-		c.backend.Logger.Debug("failed to remove the reset claim", "system", c.on.EnhancedID(), "namespace", c.on.Namespace, "err", err)
-	}
 }

@@ -51,11 +51,11 @@ func requireRefusal(t *testing.T, o *quorum.Objects, want bool) {
 		needsConsent := slices.ContainsFunc(b.systemNamed(t, "prod-0").Describe().KubeVirt.Report.Risks, func(r risk.Risk) bool {
 			return r.ID == risk.QuorumLoss && r.MinSystems == 0
 		})
-		_, _, err := b.systemNamed(t, "prod-0").Reset(t.Context(), redfish.ResetForceOff, risk.Accepted{risk.DataOverwritten})
+		_, _, err := b.systemNamed(t, "prod-0").Reset(t.Context(), redfish.ResetForceOff, nil)
 		require.Equal(t, want, errors.Is(err, redfish.ErrConflict), err)
 		if want {
 			require.True(t, needsConsent, "the risk is published")
-			require.ErrorContains(t, err, remedy.AcceptQuorumLoss.Text())
+			require.ErrorContains(t, err, remedy.AcceptRisks.Text())
 			_, _, err = b.systemNamed(t, "prod-0").Reset(t.Context(), redfish.ResetForceOff, risk.Accepted{risk.QuorumLoss})
 		}
 		require.ErrorIs(t, err, redfish.ErrUnavailable, "the reset has got as far as a write")

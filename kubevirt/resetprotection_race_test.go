@@ -95,8 +95,9 @@ func TestBootImageKeepsTheAcceptedRisksUntilItsRestart(t *testing.T) {
 		state    redfish.TaskState
 		message  string
 	}{
-		"accepted":     {risk.Accepted{risk.QuorumLoss}, redfish.TaskCompleted, ""},
-		"not accepted": {risk.Accepted{risk.GuestRunning}, redfish.TaskException, "Reset protection"},
+		"accepted":     {risk.Accepted{risk.GuestRunning, risk.QuorumLoss}, redfish.TaskCompleted, ""},
+		"not accepted": {risk.Accepted{risk.GuestRunning}, redfish.TaskException, "has not accepted QuorumLoss"},
+		"no list":      {nil, redfish.TaskException, "Reset protection"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			images := startImageServer(t)

@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootaction"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/consent"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -17,7 +19,8 @@ func (s *system) InsertMedia(ctx context.Context, device redfish.MediaID, reques
 	if err != nil {
 		return "", err
 	}
-	return s.backend.media.Insert(ctx, m, device, request)
+	checkConsent := func(m *model.Machine) error { return s.backend.checkInsertion(ctx, m, device, request.Accepted) }
+	return s.backend.media.Insert(ctx, m, device, media.InsertRequest{Medium: request, CheckConsent: checkConsent})
 }
 
 // BootImage begins a KubeVirt.BootImage. It returns the task, or "" for a dry run.
@@ -29,11 +32,16 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}
-	warning, err := s.checkReset(ctx, m, resetRequest{resetType, options.Accepted}) // it spares the import; the restart is checked again
+	options = options.WithOneConsent()
+	reset := s.backend.newBootRequest(resetType, options.Accepted, func(check consent.Check, m *model.Machine) error {
+		return consent.Refusal(check.BootImage(m))
+	})
+	warning, err := s.checkReset(ctx, m, reset) // it spares the import; the restart is checked again
 	if err != nil {
 		return "", bootimage.Warnings{}, err
 	}
 	request := &bootaction.Request{BootRequest: media.BootRequest{Options: options, Medium: medium}, Reset: resetType}
+	request.CheckConsent = func(m *model.Machine) error { return s.checkConsent(ctx, m, reset) }
 	task, err := s.backend.bootActions.Begin(ctx, m, request)
 	return task, bootimage.Warnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
 }
@@ -42,7 +50,7 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 func (s *system) AuthorizeMedia(ctx context.Context) error { return s.authorize(ctx, updateVM) }
 
 // EjectMedia implements [redfish.Machine].
-func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
+func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID, accepted risk.Accepted) error {
 	m, err := s.beginChange(ctx)
 	if err != nil {
 		return err
@@ -54,6 +62,10 @@ func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID) error {
 			return nil
 		}
 		if err := plan.CheckMutable(m, device); err != nil {
+			return err
+		}
+		check := consent.Check{Accepted: accepted, Now: b.Now()} // no risk of an eject depends on a PVC
+		if err := consent.Refusal(check.Eject(m, device)); err != nil {
 			return err
 		}
 		return b.client.ClassifyError(plan.Call{}, b.client.PatchVM(ctx, m, patch))

@@ -51,7 +51,7 @@ func TestBuiltInImporterHandlesUnverifiedSourcesOnOldCDI(t *testing.T) {
 			require.Equal(t, "40979", pvc.Annotations["guest.kubevirt-redfish.io/content-size"], "the PVC holds the image")
 			require.Equal(t, redfish.HealthOK, b.virtualMedia(t, "node-1", tc.device).Status.Health)
 			b.waitFor(t, "node-1", func(m *model.Machine) bool { return m.Volume(tc.device).Pod == nil })
-			require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), tc.device))
+			require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), tc.device, nil))
 			b.waitForCleanup(t)
 		})
 	}

@@ -319,7 +319,7 @@ func TestCDAndUSBStickShareAnImport(t *testing.T) {
 	b.eject(t, "node-1")
 	require.True(t, b.virtualMedia(t, "node-1", redfish.MediaUSB).Inserted)
 	require.Equal(t, redfish.HealthOK, b.virtualMedia(t, "node-1", redfish.MediaUSB).Status.Health)
-	require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaUSB))
+	require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaUSB, nil))
 	b.waitForNoVolumes(t)
 }
 
@@ -380,7 +380,7 @@ func TestConcurrentInsertsAndEjectsKeepVolumesConsistent(t *testing.T) {
 				_, _ = inserter.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso"}) // may be rejected
 			})
 			if random.IntN(2) == 0 {
-				clients.Go(func() { _ = ejecter.EjectMedia(t.Context(), redfish.MediaCd) })
+				clients.Go(func() { _ = ejecter.EjectMedia(t.Context(), redfish.MediaCd, nil) })
 			}
 		}
 		clients.Wait()
@@ -404,7 +404,7 @@ func TestConcurrentInsertsAndEjectsKeepVolumesConsistent(t *testing.T) {
 		}
 	}
 	for _, name := range fleetVMs {
-		poll.Until(t, func() bool { return two.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd) == nil }, testwait.Timeout, time.Millisecond)
+		poll.Until(t, func() bool { return two.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd, nil) == nil }, testwait.Timeout, time.Millisecond)
 	}
 	one.waitForNoVolumes(t)
 	two.waitForNoVolumes(t)

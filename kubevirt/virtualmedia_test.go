@@ -223,7 +223,7 @@ func TestUSBStickIsIndependentOfTheCD(t *testing.T) {
 	require.NotEqual(t, m.Drive(redfish.MediaCd).PVC, m.Drive(redfish.MediaUSB).PVC)
 	b.eject(t, "node-1")
 	require.Equal(t, images.URL+"/b.iso", b.virtualMedia(t, "node-1", redfish.MediaUSB).Image)
-	require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaUSB))
+	require.NoError(t, b.systemNamed(t, "node-1").EjectMedia(t.Context(), redfish.MediaUSB, nil))
 	b.waitForNoVolumes(t)
 }
 
@@ -271,7 +271,7 @@ func TestInsertFailsWhileDataVolumesAreUnreadable(t *testing.T) {
 func TestMediumInANewerFormatIsNotModified(t *testing.T) {
 	m := modeltest.WithCD(modeltest.MediaMachine("off"), modeltest.Medium("newer"))
 	b, patches := newRecordingBackend(t, m)
-	require.ErrorIs(t, b.node0(t).EjectMedia(t.Context(), redfish.MediaCd), redfish.ErrConflict)
+	require.ErrorIs(t, b.node0(t).EjectMedia(t.Context(), redfish.MediaCd, nil), redfish.ErrConflict)
 	require.Nil(t, b.nextStep(t, plan.MediaRule, b.store.Get(m.Key)).Media)
 	require.Empty(t, *patches)
 }

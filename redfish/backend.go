@@ -3,6 +3,7 @@ package redfish
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
@@ -21,6 +22,8 @@ var (
 	ErrUnavailable = errors.New("cluster unavailable")
 	// ErrConflict rejects an action in the VM's current state.
 	ErrConflict = errors.New("not possible in the current state")
+	// ErrConsent is the ErrConflict of a request that has a risk which its client has not accepted.
+	ErrConsent = fmt.Errorf("%w without consent", ErrConflict)
 	// ErrInvalid rejects a value that the VM or the configuration does not allow.
 	ErrInvalid = errors.New("value not allowed")
 	// ErrDenied means that the caller may see the VM but lacks the RBAC permission to change it.

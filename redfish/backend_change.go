@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -43,6 +44,8 @@ type Change struct {
 	// Indicator and IndicatorActive are two views of one state. [Change.Resolve] merges them into Indicator.
 	Indicator       *Indicator
 	IndicatorActive *bool
+	// Accepted is the request's list of risks.
+	Accepted risk.Accepted
 }
 
 // Resolve checks the change against the VM's current description and returns what remains to be applied. A backend

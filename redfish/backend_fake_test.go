@@ -81,6 +81,7 @@ func (m *fakeMachine) Reset(ctx context.Context, resetType redfish.ResetType, ac
 }
 
 func (m *fakeMachine) Configure(ctx context.Context, change redfish.Change) error {
+	m.accepted = change.Accepted
 	change, err := change.Resolve(&m.System)
 	if err != nil {
 		return err
@@ -93,12 +94,14 @@ func (m *fakeMachine) Configure(ctx context.Context, change redfish.Change) erro
 }
 
 func (m *fakeMachine) InsertMedia(ctx context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
+	m.accepted = medium.Accepted
 	audit.NoteWrite(ctx)
 	m.media = append(m.media, strings.Replace(fmt.Sprintf("insert %s %+v", device, medium), " Replace:false", "", 1))
 	return m.task, m.writeErr
 }
 
-func (m *fakeMachine) EjectMedia(ctx context.Context, device redfish.MediaID) error {
+func (m *fakeMachine) EjectMedia(ctx context.Context, device redfish.MediaID, accepted risk.Accepted) error {
+	m.accepted = accepted
 	audit.NoteWrite(ctx)
 	m.media = append(m.media, "eject "+string(device))
 	return m.writeErr

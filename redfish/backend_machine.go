@@ -14,6 +14,9 @@ import (
 // A method that changes the VM blocks. It first reads the VM from the API server, with two calls that its comment does
 // not count, and returns ErrNotFound if the VM is gone or hidden by then. It returns ErrDenied if RBAC denies the caller
 // the change. It calls [audit.NoteWrite] for each write; a request without one is not recorded as a change.
+//
+// A request with a list of accepted risks gets ErrConsent if the live state has another risk that needs consent. Only such
+// a request makes the further reads for that.
 type Machine interface {
 	MachineReader
 	MachineChanger
@@ -70,7 +73,7 @@ type MediaChanger interface {
 	// not allowed or the image is definitely missing.
 	InsertMedia(ctx context.Context, device MediaID, medium Medium) (TaskID, error)
 	// EjectMedia empties a device and cancels its import with one API call. An empty device costs none.
-	EjectMedia(ctx context.Context, device MediaID) error
+	EjectMedia(ctx context.Context, device MediaID, accepted risk.Accepted) error
 	// VerifyMedia sets the device's default for [Medium].Verify with one API call.
 	VerifyMedia(ctx context.Context, device MediaID, verify bool) error
 }

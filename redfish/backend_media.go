@@ -3,6 +3,7 @@ package redfish
 import (
 	"net/url"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -25,6 +26,8 @@ type Medium struct {
 	Verify *bool
 	// Replace takes the place of another medium instead of failing with ErrConflict. If Image is refused, that one stays.
 	Replace bool
+	// Accepted is the list of InsertMedia. BootImage has its own in its options.
+	Accepted risk.Accepted
 }
 
 // VirtualMedia is the state of a virtual media device.

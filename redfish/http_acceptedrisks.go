@@ -3,6 +3,7 @@ package redfish
 import (
 	"encoding/json"
 	"log/slog"
+	"maps"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -14,24 +15,59 @@ const acceptedRisksName = "Oem/KubeVirt/AcceptedRisks"
 // oemParameter advertises Oem.KubeVirt.AcceptedRisks.
 var oemParameter = actionParameter{Name: "Oem", DataType: typeObject, ObjectType: "#KubeVirt.v1_0_0.OemParameters"}
 
-// acceptedRisks returns nil if the request has no such list. The rest of Oem is meant for other vendors, whatever its form.
-func (p parameters) acceptedRisks() (risk.Accepted, error) {
-	var vendors, ours map[string]json.RawMessage
-	_ = json.Unmarshal(p.values["Oem"], &vendors)
-	_ = json.Unmarshal(vendors["KubeVirt"], &ours)
-	list, found := ours["AcceptedRisks"]
-	if !found {
-		return nil, nil
+const acceptedRisksHint = "AcceptedRisks must be an array of strings."
+
+// takeAcceptedRisks removes the list from a request's body and returns it, or null if there is none. The rest of Oem
+// stays, whatever its form.
+func takeAcceptedRisks(body map[string]json.RawMessage) json.RawMessage {
+	return takeProperty(body, strings.Split(acceptedRisksName, "/"))
+}
+
+// takeProperty also removes the objects on the path that it leaves empty.
+func takeProperty(object map[string]json.RawMessage, path []string) json.RawMessage {
+	name := path[0]
+	value, found := object[name]
+	if found && len(path) == 1 {
+		delete(object, name)
+		return value
 	}
+	var inner map[string]json.RawMessage
+	if json.Unmarshal(value, &inner) != nil || len(inner) == 0 {
+		return json.RawMessage("null")
+	}
+	taken := takeProperty(inner, path[1:])
+	object[name], _ = json.Marshal(inner) // it has just been decoded
+	if len(inner) == 0 {
+		delete(object, name)
+	}
+	return taken
+}
+
+// acceptedRisks returns the list of an action, or nil if it has none.
+func (p parameters) acceptedRisks() (risk.Accepted, error) {
+	list := takeAcceptedRisks(maps.Clone(p.values))
 	var accepted risk.Accepted
 	if json.Unmarshal(list, &accepted) != nil {
 		nested := parameters{action: p.action, values: map[string]json.RawMessage{acceptedRisksName: list}}
-		return nil, nested.typeError(acceptedRisksName, "AcceptedRisks must be an array of strings.")
+		return nil, nested.typeError(acceptedRisksName, acceptedRisksHint)
 	}
 	return accepted.Known(), nil
 }
 
-// auditAccepted records the consent with which a request may pass reset protection.
+// acceptedRisksOfPatch takes the list out of the body, because it is no property of the resource. It returns nil if there
+// is none.
+func acceptedRisksOfPatch(body map[string]json.RawMessage) (risk.Accepted, error) {
+	list := takeAcceptedRisks(body)
+	var accepted risk.Accepted
+	if json.Unmarshal(list, &accepted) != nil {
+		rejection := propertyError(MsgPropertyValueTypeError, acceptedRisksName, list)
+		rejection.Detail = acceptedRisksHint
+		return nil, rejection
+	}
+	return accepted.Known(), nil
+}
+
+// auditAccepted records the client's consent.
 func (req *request) auditAccepted(accepted risk.Accepted) {
 	if len(accepted) > 0 {
 		req.auditAttrs = append(req.auditAttrs, slog.String("acceptedRisks", strings.Join(text.Strings(accepted), ",")))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 // Error is a failure sent to the client as one registry message. Err is only logged.
@@ -21,6 +22,8 @@ type Error struct {
 	Detail string
 	// Remedy, unless empty, follows Detail.
 	Remedy remedy.ID
+	// Risks are those that lack consent.
+	Risks []risk.Risk
 	// Related are JSON pointers to the properties that the message is about.
 	Related []string
 	// RetryAfter is sent as Retry-After, in seconds, when not zero.
@@ -44,7 +47,8 @@ func (e *Error) Unwrap() error { return e.Err }
 type Refusal struct {
 	Kind   error // one of the Err values of this package
 	Reason string
-	Remedy remedy.ID // optional
+	Remedy remedy.ID   // optional
+	Risks  []risk.Risk // that lack consent; only with ErrConsent
 	Err    error
 }
 
@@ -89,6 +93,7 @@ func asError(uri string, err error) *Error {
 	if refusal := (*Refusal)(nil); apiErr.Detail == "" && errors.As(err, &refusal) {
 		apiErr.Detail = refusal.Reason
 		apiErr.Remedy = refusal.Remedy
+		apiErr.Risks = refusal.Risks
 	}
 	return apiErr
 }

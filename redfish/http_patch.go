@@ -26,6 +26,9 @@ func (req *request) servePatch(w writable, apply func() error) error {
 	if body == nil {
 		return &Error{Status: http.StatusBadRequest, Message: MsgUnrecognizedRequestBody}
 	}
+	if req.accepted, err = acceptedRisksOfPatch(body); err != nil {
+		return err
+	}
 	p := bodyParser{writable: w, lenient: true, system: req.system}
 	if err := p.parseObject("", body, before.body); err != nil {
 		return err

@@ -16,5 +16,6 @@ func (e *Error) refusalOem() *oem.Object[oem.Refusal] {
 		return nil
 	}
 	id := e.Remedy.Known()
-	return &oem.Object[oem.Refusal]{KubeVirt: oem.Refusal{ODataType: oemType("Refusal"), Detail: e.Detail, RemedyID: id, Remedy: id.Text()}}
+	refusal := oem.Refusal{ODataType: oemType("Refusal"), Detail: e.Detail, RemedyID: id, Remedy: id.Text(), Risks: e.Risks}
+	return &oem.Object[oem.Refusal]{KubeVirt: refusal}
 }

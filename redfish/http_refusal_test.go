@@ -10,14 +10,13 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // refusalMessage is the first message of an error response.
 type refusalMessage struct {
 	Message string
-	Oem     struct {
-		KubeVirt struct{ Detail, Remedy, RemedyID string }
-	}
+	Oem     oem.Object[oem.Refusal]
 }
 
 func refusalIn(t *testing.T, body []byte) refusalMessage {
@@ -52,7 +51,7 @@ func TestRefusalHasItsRemedyInTheMessageAndApartFromIt(t *testing.T) {
 			got := refusalIn(t, resp.Body.Bytes())
 			require.Contains(t, got.Message, tc.message+" Parameter ")
 			require.Equal(t, tc.failure.Reason, got.Oem.KubeVirt.Detail)
-			require.Equal(t, string(tc.id), got.Oem.KubeVirt.RemedyID)
+			require.Equal(t, tc.id, got.Oem.KubeVirt.RemedyID)
 			require.Equal(t, tc.id.Text(), got.Oem.KubeVirt.Remedy)
 		})
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -37,6 +38,7 @@ type request struct {
 	bytes       int
 	system      SystemID        // the target VM's ID
 	target      Machine         // nil if the request targets no VM
+	accepted    risk.Accepted   // the list of a PATCH
 	auditAttrs  []slog.Attr     // non-nil if the request is audited
 	writes      *audit.Writes   // nil unless the method is a write
 	change      *acceptedChange // nil unless the request has changed its VM

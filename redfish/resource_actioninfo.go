@@ -54,6 +54,7 @@ var insertParameters = []actionParameter{
 	{Name: "TransferProtocolType", DataType: typeString, Allowed: transferProtocols},
 	{Name: "TransferMethod", DataType: typeString, Allowed: transferMethods},
 	{Name: "VerifyCertificate", DataType: typeBoolean},
+	oemParameter,
 }
 
 // insertActionInfo returns the builder for the System or Manager tree.

@@ -359,6 +359,8 @@ func (req *request) configure(m Machine, change Change) error {
 		return nil // nothing was requested
 	}
 	req.auditAttrs = append(req.auditAttrs, attrs...)
+	change.Accepted = req.accepted
+	req.auditAccepted(change.Accepted)
 	err := m.Configure(req.r.Context(), change)
 	if err == nil {
 		req.auditChange(ReasonSettingsChanged, "set"+formatAttrs(attrs))

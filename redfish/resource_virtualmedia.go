@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 )
 
 type virtualMedia struct {
@@ -161,6 +162,9 @@ func insertMedia(req *request) error {
 	if err != nil {
 		return err
 	}
+	if medium.Accepted, err = params.acceptedRisks(); err != nil {
+		return err
+	}
 	task, err := req.insert(m, device.ID, medium)
 	switch {
 	case errors.Is(err, ErrInvalid):
@@ -178,6 +182,7 @@ func insertMedia(req *request) error {
 func (req *request) insert(m Machine, device MediaID, medium Medium) (TaskID, error) {
 	server := serverOf(medium.Image)
 	req.auditAttrs = append(req.auditAttrs, slog.String("image", server))
+	req.auditAccepted(medium.Accepted)
 	task, err := m.InsertMedia(req.r.Context(), device, medium)
 	if err == nil {
 		req.auditChange(ReasonMediaInserted, "inserted an image from "+strconv.Quote(server)+" into "+string(device))
@@ -187,7 +192,7 @@ func (req *request) insert(m Machine, device MediaID, medium Medium) (TaskID, er
 
 // insertError reports an occupied device as ResourceInUse.
 func insertError(err error) error {
-	if errors.Is(err, ErrConflict) {
+	if errors.Is(err, ErrConflict) && !errors.Is(err, ErrConsent) {
 		return &Error{Status: http.StatusConflict, Message: MsgResourceInUse, Err: err}
 	}
 	return err
@@ -286,10 +291,15 @@ func ejectMedia(req *request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := req.parseParameters(ejectAction, mediaParameters...); err != nil {
+	params, err := req.parseParameters(ejectAction, mediaParameters...)
+	if err != nil {
 		return err
 	}
-	if err := req.eject(m, device.ID); err != nil {
+	accepted, err := params.acceptedRisks()
+	if err != nil {
+		return err
+	}
+	if err := req.eject(m, device.ID, accepted); err != nil {
 		return err
 	}
 	req.sendNoContent()
@@ -297,8 +307,9 @@ func ejectMedia(req *request) error {
 }
 
 // eject ejects and audits a medium.
-func (req *request) eject(m Machine, device MediaID) error {
-	err := m.EjectMedia(req.r.Context(), device)
+func (req *request) eject(m Machine, device MediaID, accepted risk.Accepted) error {
+	req.auditAccepted(accepted)
+	err := m.EjectMedia(req.r.Context(), device, accepted)
 	if err == nil {
 		req.auditChange(ReasonMediaEjected, "ejected "+string(device))
 	}
@@ -370,14 +381,15 @@ func (p *mediaPatch) apply(req *request, m Machine) error {
 	}
 	switch {
 	case p.ejects():
-		if err := req.eject(m, p.current.ID); err != nil {
+		if err := req.eject(m, p.current.ID, req.accepted); err != nil {
 			return err
 		}
 		return p.applyVerify(req, m)
 	case p.image == nil && (p.current.Inserted || p.inserted == nil):
 		return p.applyVerify(req, m)
 	}
-	_, err := req.insert(m, p.current.ID, Medium{Image: p.desiredImage(), UserName: stringValue(p.user), Password: stringValue(p.password), Verify: p.verify})
+	medium := Medium{Image: p.desiredImage(), UserName: stringValue(p.user), Password: stringValue(p.password), Verify: p.verify, Accepted: req.accepted}
+	_, err := req.insert(m, p.current.ID, medium)
 	if errors.Is(err, ErrInvalid) {
 		return &Error{Status: http.StatusBadRequest, Message: MsgPropertyValueError, Args: []string{"Image"}, Related: []string{"#/Image"}, Err: err}
 	}

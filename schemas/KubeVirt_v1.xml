@@ -90,6 +90,7 @@
         <Property Name="Detail" Type="Edm.String" Nullable="false"/>
         <Property Name="RemedyId" Type="Edm.String" Nullable="false"/>
         <Property Name="Remedy" Type="Edm.String" Nullable="false"/>
+        <Property Name="Risks" Type="Collection(KubeVirt.v1_0_0.Risk)" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="Condition">
         <Property Name="Type" Type="Edm.String" Nullable="false"/>

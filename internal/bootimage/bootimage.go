@@ -26,6 +26,15 @@ type Options struct {
 	UploadID string
 }
 
+// WithOneConsent returns options in which OverwriteData and a list of risks agree. Either is consent to overwrite data.
+func (o Options) WithOneConsent() Options {
+	if o.OverwriteData || o.Accepted.Has(risk.DataOverwritten) {
+		o.OverwriteData = true
+		o.Accepted = o.Accepted.With(risk.DataOverwritten)
+	}
+	return o
+}
+
 // Warnings come with an accepted request. Each may be "".
 type Warnings struct {
 	// Disruption says what the restart means for the control plane's quorum.

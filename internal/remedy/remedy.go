@@ -21,7 +21,7 @@ const (
 	TrustImageCA      ID = "TrustImageCA"
 	RenewCertificate  ID = "RenewCertificate"
 	OverwriteData     ID = "OverwriteData"
-	AcceptQuorumLoss  ID = "AcceptQuorumLoss"
+	AcceptRisks       ID = "AcceptRisks"
 	Restart           ID = "Restart"
 	ForceRestart      ID = "ForceRestart"
 	UseBIOS           ID = "UseBIOS"
@@ -37,7 +37,7 @@ var texts = map[ID]string{
 	TrustImageCA:      "To trust its CA, put that into a ConfigMap in the VM's namespace and name it in datavolume.cert_config_map." + skipVerification,
 	RenewCertificate:  "Give the source a valid certificate." + skipVerification,
 	OverwriteData:     "To boot it anyway, set OverwriteData.",
-	AcceptQuorumLoss:  "To go ahead anyway, list QuorumLoss in Oem.KubeVirt.AcceptedRisks.",
+	AcceptRisks:       "To go ahead anyway, list the ID of each risk in Oem.KubeVirt.AcceptedRisks.",
 	Restart:           "To restart it, set ResetType to GracefulRestart or ForceRestart.",
 	ForceRestart:      "Resume it, or set ResetType to ForceRestart.",
 	UseBIOS:           "Use an image for UEFI, or set BootSourceOverrideMode to Legacy.",

@@ -1,6 +1,9 @@
 package oem
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+)
 
 // Refusal is Oem.KubeVirt of an error's first message. It has the parts that a client shows to a person.
 type Refusal struct {
@@ -9,4 +12,6 @@ type Refusal struct {
 	Detail   string
 	RemedyID remedy.ID `json:"RemedyId,omitempty"`
 	Remedy   string    `json:",omitempty"`
+	// Risks are those that the request would have to accept. The failure of a task lacks them.
+	Risks []risk.Risk `json:",omitempty"`
 }

@@ -31,7 +31,7 @@ var (
 	apiClients = []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime"}
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
-		backend + "model", backend + "plan", backend + "render", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
+		backend + "model", backend + "plan", backend + "render", backend + "consent", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
 		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy", "redfish/oem",
 		"internal/network", "internal/nodedrain", "internal/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
 		cmdutil + "/vmsize",
@@ -103,6 +103,7 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"model":       {},
 		"plan":        {"model", "bootlog"},
 		"render":      {"model"},
+		"consent":     {"model", "plan", "render"},
 		"store":       {"model"},
 		"kubeapi":     {},
 		"bootlog":     {},

@@ -153,7 +153,7 @@ func (v *liveVM) UnmarshalJSON(data []byte) (err error) {
 	if err := json.Unmarshal(data, &wire); err != nil {
 		return err
 	}
-	if v.VM, err = wire.Convert(); err != nil || v.Protection == model.ProtectionOff {
+	if v.VM, err = wire.Convert(); err != nil || v.Labels[markers.Cluster] == "" {
 		return err
 	}
 	var object metav1.PartialObjectMetadata

@@ -86,3 +86,27 @@ func (c *Client) ReadClaimUID(ctx context.Context, k model.Key) (uid string, rea
 		return string(claims.Items[0].UID), true, nil
 	}
 }
+
+// ReadPVCs makes one request for each name, and leaves out those that do not exist. The permission to read PVCs is optional,
+// so its denial is no error. The map is then nil.
+func (c *Client) ReadPVCs(ctx context.Context, namespace string, names []string) (map[model.Key]model.PVC, error) {
+	pvcs := map[model.Key]model.PVC{}
+	for _, name := range names {
+		var list struct{ Items []model.WirePVC }
+		err := c.list(ctx, kubeapi.PVCPath(namespace), byName(name), &list)
+		if apierrors.IsForbidden(err) {
+			return nil, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		for i := range list.Items {
+			pvc, err := list.Items[i].Convert()
+			if err != nil {
+				return nil, kubeapi.Unavailable(kubeapi.ReadFailedReason, err)
+			}
+			pvcs[pvc.Key] = *pvc
+		}
+	}
+	return pvcs, nil
+}

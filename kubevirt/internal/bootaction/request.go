@@ -2,7 +2,6 @@ package bootaction
 
 import (
 	"context"
-	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -29,6 +28,8 @@ type Runner struct {
 type Request struct {
 	media.BootRequest
 	Reset redfish.ResetType
+	// CheckConsent returns an error if the live machine has a risk that the request has not accepted.
+	CheckConsent func(*model.Machine) error
 }
 
 // Begin checks a request against the live machine and stores it on the VM, from where the reconciler continues. It returns
@@ -57,8 +58,9 @@ func (request *Request) repeats(a *model.BootAction) bool {
 	sameSource := a.Medium.Image == request.Medium.Image && a.Medium.UserName == request.Medium.UserName
 	sameUpload := request.UploadID == "" || request.UploadID == a.Medium.Fingerprint
 	sameVerification := request.Medium.Verify == nil || *request.Medium.Verify != a.Medium.Unverified
-	sameConsent := a.OverwriteData == request.OverwriteData && slices.Equal(a.Accepted, request.Accepted)
-	return sameSource && sameUpload && sameVerification && sameConsent && a.Reset == request.Reset
+	sameImage := sameSource && sameUpload && sameVerification
+	sameConsent := a.OverwriteData == request.OverwriteData && a.Accepted.Equal(request.Accepted)
+	return sameImage && sameConsent && a.Reset == request.Reset
 }
 
 // store replaces an action that is still importing, since that has changed nothing.
@@ -92,6 +94,9 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	}
 	if reason := plan.BootActionPostponement(m); reason != "" {
 		return media.StagedImage{}, kubeapi.Postponed(reason, nil)
+	}
+	if err := request.CheckConsent(m); err != nil {
+		return media.StagedImage{}, err
 	}
 	if err := r.CheckData(ctx, m, request.OverwriteData); err != nil {
 		return media.StagedImage{}, err

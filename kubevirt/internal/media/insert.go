@@ -5,10 +5,7 @@ import (
 	"errors"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -32,10 +29,17 @@ type insertion struct {
 	probeDeadline time.Time
 }
 
+// InsertRequest is one request of InsertMedia.
+type InsertRequest struct {
+	redfish.Medium
+	// CheckConsent returns an error unless the image may go into the device of the live machine.
+	CheckConsent func(*model.Machine) error
+}
+
 // Insert validates an image and stores it as the device's medium. It returns the import's task, or "" if the image is
 // already inserted.
-func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfish.MediaID, request redfish.Medium) (redfish.TaskID, error) {
-	in := &insertion{r: r, m: m, device: device, Medium: request, settings: r.settingsFor(m)}
+func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfish.MediaID, request InsertRequest) (redfish.TaskID, error) {
+	in := &insertion{r: r, m: m, device: device, Medium: request.Medium, settings: r.settingsFor(m)}
 	if reason := in.settings.checkURL(request.Image); reason != "" {
 		return "", plan.Invalid(reason)
 	}
@@ -59,7 +63,7 @@ func (r *Reconciler) Insert(ctx context.Context, m *model.Machine, device redfis
 	if err := in.prepare(ctx, found); err != nil {
 		return "", err
 	}
-	return in.write(ctx)
+	return in.write(ctx, request.CheckConsent)
 }
 
 // classify returns the case of the request and the device's volume.
@@ -201,64 +205,6 @@ func (in *insertion) numbered(m *model.Machine) model.Medium {
 	old, next := m.Medium(in.device), in.next
 	next.ID, next.Insertion, next.Verify, next.LegacyPVC = in.r.NewID(), m.NextInsertion(in.device), old.VerifySetting(), old.LegacyPVCName()
 	return next
-}
-
-// write stores the medium on the VM, from where the reconciler continues. Each attempt classifies the request again, because
-// another one may have inserted the image meanwhile, and a second import would take the disc from the guest.
-func (in *insertion) write(ctx context.Context) (task redfish.TaskID, err error) {
-	err = in.r.Retry(ctx, in.m, func(m *model.Machine) error {
-		if err := plan.CheckMutable(m, in.device); err != nil {
-			return err
-		}
-		if reason := m.AttachBlocker(); reason != "" {
-			return plan.Conflict(reason)
-		}
-		kind, volume, err := in.classify(ctx, m)
-		if err != nil || in.isSatisfied(m, kind, volume) {
-			return err
-		}
-		var done bool
-		if task, done, err = in.earlyResult(m, kind); done {
-			return err
-		}
-		next := in.numbered(m)
-		if err := in.createVolumeEarly(ctx, m, &next); err != nil {
-			return err
-		}
-		if err = in.r.SetMedium(ctx, m, in.device, &next); err == nil {
-			task = m.TaskID(next.ID)
-		}
-		return in.r.ClassifyError(plan.Call{}, err)
-	})
-	return task, err
-}
-
-// createVolumeEarly creates the volume during the request if there are credentials, which go into a Secret that the
-// volume owns.
-func (in *insertion) createVolumeEarly(ctx context.Context, m *model.Machine, next *model.Medium) error {
-	if in.UserName == "" {
-		return nil
-	}
-	*next = *next.AsExclusive() // the shared volume may exist already
-	created, err := in.r.createVolume(ctx, m, in.device, in.forCDI(next), next.Size)
-	if err == nil {
-		if err = in.r.createSecret(ctx, created, in.UserName, in.Password); err != nil {
-			_ = in.r.releaseVolume(ctx, m, created) // it would count against the import limit until it is collected
-		}
-	}
-	switch refusal := refusalOf(err); {
-	case err == nil, refusal != nil:
-		return refusal
-	case kubeapi.IsTemporary(err):
-		return kubeapi.Temporary(err)
-	case errors.Is(err, errImportLimit):
-		return kubeapi.Unavailable("The namespace has reached its limit of concurrent imports. Retry later.", nil)
-	}
-	failure := kubeapi.Unavailable("The image was not inserted: the Kubernetes API server did not create its volume.", err)
-	if apierrors.IsAlreadyExists(err) || kubeapi.IsConflict(err) {
-		return apply.Retryable(failure)
-	}
-	return failure
 }
 
 // SetMedium writes the device's annotation and the resulting template changes in one patch.

@@ -26,8 +26,10 @@ type BootAction struct {
 	Medium        *Medium           `json:"medium"`
 	Reset         redfish.ResetType `json:"reset"`
 	OverwriteData bool              `json:"overwriteData,omitempty"`
-	// Accepted is nil if the request had no list of risks.
+	// Accepted is nil if the request had no list of risks. With OverwriteData, a list has DataOverwritten.
 	Accepted risk.Accepted `json:"acceptedRisks,omitzero"`
+	// PVCs are those that the VM named at the request. The list is nil in a record of 81e7ac00 or earlier.
+	PVCs []string `json:"pvcs,omitzero"`
 	// Blank is true if the disks were known to hold no data at the time of the request.
 	Blank bool `json:"blank,omitempty"`
 	// Previous is what undoing the action restores.
@@ -75,6 +77,7 @@ const (
 // NewBootAction returns an action that is about to import the medium.
 func NewBootAction(m *Machine, id string, medium *Medium) *BootAction {
 	action := &BootAction{Version: bootActionVersion, VM: m.VM.UID, ID: id, State: ActionImporting, Medium: medium, Since: medium.Since}
+	action.PVCs = append([]string{}, m.VM.Template.UserPVCs()...)
 	switch m.Intent().Power {
 	case record.On, record.Later:
 		action.Previous.On = true
@@ -136,6 +139,7 @@ func (a *BootAction) WithOutcome(state ActionState, why remedy.Failure, now time
 	next.Ended = now.UTC()
 	next.Medium = &Medium{Version: MediumVersion, ID: a.Medium.ID, Insertion: a.Medium.Insertion, State: MediaEmpty, Since: a.Since}
 	next.Previous = PreviousSettings{}
+	next.PVCs = nil
 	return &next
 }
 

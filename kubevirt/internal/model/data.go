@@ -96,3 +96,36 @@ func (m *Machine) FindGuestClaim(match func(Key) bool) *string {
 	}
 	return nil
 }
+
+// PersistentPVCs returns the distinct PVCs of the persistent disks of the VM and of its active VMI.
+func (m *Machine) PersistentPVCs() (names []string) {
+	specs := []*Hardware{&m.VM.Template}
+	if m.IsActive() {
+		specs = append(specs, &m.VMI.Hardware)
+	}
+	for _, h := range specs {
+		for i := range h.Disks {
+			if d := &h.Disks[i]; d.PVC != "" && h.IsPersistentDisk(d) {
+				names = append(names, d.PVC)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// WithoutUnusedDisks returns the machine as if the controller did not vouch for its disks.
+func (m *Machine) WithoutUnusedDisks() *Machine {
+	if m.memberReport() == nil {
+		return m
+	}
+	report := *m.memberReport()
+	report.Unused = nil
+	optional := *m.VM.Optional
+	optional.Member = &report
+	vm := *m.VM
+	vm.Optional = &optional
+	next := *m
+	next.VM = &vm
+	return &next
+}

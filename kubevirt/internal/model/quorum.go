@@ -46,6 +46,13 @@ func (q Quorum) LacksOthers(m *Machine) bool {
 	return isUncounted || rest.Voting < rest.Members-1
 }
 
+// WithQuorum returns a copy with another summary of its control plane.
+func (m *Machine) WithQuorum(q Quorum) *Machine {
+	next := *m
+	next.Quorum = q
+	return &next
+}
+
 // IsVoting reports whether the member counts towards quorum now.
 func (m *Machine) IsVoting() bool {
 	// The controller may be down, so the VM's readiness counts and not the controller's report of it.

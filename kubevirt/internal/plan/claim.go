@@ -5,10 +5,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// ClaimOps writes a reset claim to a VM that has annotations and is still at the resourceVersion.
-func ClaimOps(version uint64, claim string) []Operation {
-	read := &model.Machine{VM: &model.VM{Meta: model.Meta{ResourceVersion: version}}}
-	return append(TestResourceVersion(read), Operation{Op: "add", Path: annotationPath(markers.ResetClaim), Value: claim})
+// ClaimOps writes a reset claim to a VM that is still at the resourceVersion.
+func ClaimOps(m *model.Machine, version uint64, claim string) []Operation {
+	ops := TestResourceVersion(m.WithVMVersion(version))
+	if !m.VM.HasAnnotations {
+		ops = append(ops, testAbsent("/metadata/annotations"), Operation{Op: "add", Path: "/metadata/annotations", Value: map[string]string{}})
+	}
+	return append(ops, Operation{Op: "add", Path: annotationPath(markers.ResetClaim), Value: claim})
 }
 
 // ReleaseClaimOps removes a reset claim unless another has replaced it.

@@ -81,11 +81,9 @@ func EjectHTTPBootImage(m *model.Machine, caps model.Capabilities, now time.Time
 	return Template(m, nil, m.WithMedium(redfish.MediaCd, cd).DesiredDrives(caps), caps).withCD(m, cd)
 }
 
-// withCD adds the medium, which was chosen for the cached boot annotation. Any spec operation makes the patch test that.
+// withCD adds the medium, which was chosen for the cached boot annotation.
 func (p Patch) withCD(m *model.Machine, cd *model.Medium) Patch {
-	if len(p.Spec) == 0 {
-		p.Spec = []Operation{TestGeneration(m)}
-	}
+	p = p.TestingSpec(m)
 	p.SetAnnotation(m, markers.MediaCd, cd.String())
 	return p
 }

@@ -40,6 +40,14 @@ func (p Patch) with(other Patch) Patch {
 	return both
 }
 
+// TestingSpec returns a patch that fails if the VM's spec or boot annotation has changed, even if it writes neither.
+func (p Patch) TestingSpec(m *model.Machine) Patch {
+	if len(p.Spec) == 0 {
+		p.Spec = []Operation{TestGeneration(m)}
+	}
+	return p
+}
+
 // Operations returns the JSON patch with its preconditions.
 func (p Patch) Operations(m *model.Machine) []Operation {
 	var ops []Operation

@@ -25,6 +25,12 @@ func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Repor
 	}
 }
 
+// Risks returns those that [System] publishes.
+func Risks(m *model.Machine, in Input) []risk.Risk {
+	power, _ := PowerState(m, in.Now)
+	return riskReport(m, power, in).Risks
+}
+
 func activities(m *model.Machine, power redfish.PowerState, now time.Time) []risk.Activity {
 	list := []risk.Activity{}
 	if isShuttingDown(m, power, now) {

@@ -10,7 +10,7 @@ export const remedies = {
   TrustImageCA: `Ask an administrator to trust that CA, or ${verifyBox}.`,
   RenewCertificate: `Give the download server a valid certificate, or ${verifyBox}.`,
   OverwriteData: again,
-  AcceptQuorumLoss: again,
+  AcceptRisks: again,
   Restart: again,
   ForceRestart: 'Press Resume, or try again and tick "Do not wait for the guest to shut down".',
   UseBIOS: 'Use an ISO that boots with UEFI, or press "Switch to BIOS" on the Boot tab.',

@@ -1,0 +1,59 @@
+package consent
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// PendingBoot returns an error unless the machine's KubeVirt.BootImage, which has imported its image, may change the VM.
+// Accepted must be the action's list. The action fails after ErrConflict, and waits after ErrUnavailable.
+func (c Check) PendingBoot(m *model.Machine) error {
+	if risks := c.BootImage(c.withUnknownMembersVoting(m)); len(risks) > 0 {
+		return pendingBootRefusal(c.BootImage(m))
+	}
+	if name := addedPVC(m); name != "" {
+		return plan.Conflict("PersistentVolumeClaim " + name + " was added to the VM after the request, and the ISO might overwrite it. " +
+			"To boot the ISO with that disk, repeat the request.")
+	}
+	if len(c.BootImage(m)) > 0 {
+		return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The state of another member of the control plane is not known yet."}
+	}
+	return nil
+}
+
+// withUnknownMembersVoting returns the best that the machine's quorum can turn out to be.
+func (c Check) withUnknownMembersVoting(m *model.Machine) *model.Machine {
+	quorum := m.Quorum
+	quorum.Voting += c.UnknownMembers
+	return m.WithQuorum(quorum)
+}
+
+// pendingBootRefusal begins with the IDs, because the task stores only the start of the reason.
+func pendingBootRefusal(risks []risk.Risk) error {
+	var ids []string
+	for _, r := range risks {
+		if !slices.Contains(ids, string(r.ID)) {
+			ids = append(ids, string(r.ID))
+		}
+	}
+	return refusal("The image was not booted, because the request has not accepted "+strings.Join(ids, " and ")+". "+describe(risks), risks)
+}
+
+// addedPVC returns a PVC that the VM did not name at the request, or "".
+func addedPVC(m *model.Machine) string {
+	known := m.BootAction().PVCs
+	if known == nil {
+		return ""
+	}
+	for _, name := range m.VM.Template.UserPVCs() {
+		if !slices.Contains(known, name) {
+			return name
+		}
+	}
+	return ""
+}
