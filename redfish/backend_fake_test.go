@@ -96,7 +96,7 @@ func (m *fakeMachine) Configure(ctx context.Context, change redfish.Change) erro
 func (m *fakeMachine) InsertMedia(ctx context.Context, device redfish.MediaID, medium redfish.Medium) (redfish.TaskID, error) {
 	m.accepted = medium.Accepted
 	audit.NoteWrite(ctx)
-	m.media = append(m.media, strings.Replace(fmt.Sprintf("insert %s %+v", device, medium), " Replace:false", "", 1))
+	m.media = append(m.media, strings.NewReplacer(" Replace:false", "", " Accepted:[]", "").Replace(fmt.Sprintf("insert %s %+v", device, medium)))
 	return m.task, m.writeErr
 }
 
