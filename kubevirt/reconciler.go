@@ -47,6 +47,9 @@ var clusterKey = model.Key{}
 // pruneKey queues the periodic cleanup of the backoff. No VM has an empty namespace.
 var pruneKey = model.Key{Name: "prune"}
 
+// profilesKey queues the periodic read of the configured classes' StorageProfiles.
+var profilesKey = model.Key{Name: "profiles"}
+
 func (r *reconciler) onMachineChange(k model.Key, m *model.Machine) {
 	if !m.HasVM() {
 		return
@@ -127,6 +130,9 @@ func (r *reconciler) reconcile(ctx context.Context, k model.Key) {
 		r.backend.client.Backoff.Prune()
 		r.queue.AddAfter(pruneKey, time.Minute)
 		return
+	case k == profilesKey:
+		r.refreshProfiles(ctx)
+		return
 	case k == clusterKey:
 		r.backend.client.RefreshCapabilities(ctx)
 		r.backend.media.DeleteOrphanedImporters(ctx)
@@ -201,6 +207,17 @@ func (r *reconciler) reviewLogAccess(ctx context.Context, k model.Key) {
 	} else {
 		r.queue.AddAfter(k, apply.CapabilitiesTTL)
 	}
+}
+
+// refreshProfiles keeps the warning about live migration up to date, which a GET must give without an API call.
+func (r *reconciler) refreshProfiles(ctx context.Context) {
+	if err := r.backend.media.RefreshProfiles(ctx); err != nil {
+		r.backend.Logger.Debug("the StorageProfiles are not known", "err", err)
+		r.queue.AddRateLimited(profilesKey)
+		return
+	}
+	r.queue.Forget(profilesKey)
+	r.queue.AddAfter(profilesKey, apply.CapabilitiesTTL)
 }
 
 // isBackingOff reports whether a write must wait, and if so queues the VM for later.

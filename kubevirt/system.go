@@ -79,6 +79,7 @@ func (s *system) Describe() *redfish.System {
 		PVCSize:      b.store.PVCSize,
 		Claims:       b.claims(s.Namespace),
 		Capabilities: b.client.KnownCapabilities(s.Namespace),
+		ImageAccess:  b.media.ImageAccess(s.Machine),
 	})
 }
 

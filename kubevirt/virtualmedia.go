@@ -96,4 +96,8 @@ func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify
 }
 
 // SetMedia replaces the options for future imports.
-func (b *Backend) SetMedia(opts MediaOptions) { b.media.SetOptions(opts) }
+func (b *Backend) SetMedia(opts MediaOptions) {
+	b.media.SetOptions(opts)
+	b.store.Invalidate()
+	b.reconciler.queue.Add(profilesKey)
+}

@@ -21,6 +21,7 @@ const (
 	DataOverwritten     ID = "DataOverwritten"
 	GuestRunning        ID = "GuestRunning"
 	InstallerNeedsImage ID = "InstallerNeedsImage"
+	InstallerRepeats    ID = "InstallerRepeats"
 )
 
 // Risks that are only shown, because they often do no harm, and destroy nothing that was meant to last.
@@ -31,8 +32,9 @@ const (
 	InstallationDiscarded ID = "InstallationDiscarded"
 	MACAddressChanges     ID = "MACAddressChanges"
 	BootEntriesLost       ID = "BootEntriesLost"
-	InstallerRepeats      ID = "InstallerRepeats"
 	BootsOtherDevice      ID = "BootsOtherDevice"
+	LiveMigrationBlocked  ID = "LiveMigrationBlocked"
+	BootImageCancelled    ID = "BootImageCancelled"
 	// ShutdownSkipped is no news to a user who has asked to cut the power.
 	ShutdownSkipped ID = "ShutdownSkipped"
 )
@@ -65,6 +67,7 @@ var catalog = map[ID]Risk{
 	DataOverwritten:     {Actions: booting, Consent: "Overwrite any data on the disks"},
 	GuestRunning:        {Actions: booting, Consent: "Restart the guest"},
 	InstallerNeedsImage: {Actions: []Action{Eject}, Consent: "Take the image from the installer"},
+	InstallerRepeats:    {Actions: booting, Consent: "Run the installer again at every reboot"},
 
 	QuorumReduced:         {Actions: disrupting},
 	InstallerInterrupted:  {Actions: endingTheVMI},
@@ -73,8 +76,9 @@ var catalog = map[ID]Risk{
 	InstallationDiscarded: {Actions: booting},
 	MACAddressChanges:     {Actions: booting},
 	BootEntriesLost:       {Actions: booting},
-	InstallerRepeats:      {Actions: booting},
 	BootsOtherDevice:      {Actions: booting},
+	LiveMigrationBlocked:  {Actions: []Action{Insert, BootImage}},
+	BootImageCancelled:    {Actions: []Action{Stop, Insert, Eject}},
 }
 
 // All returns the ID of every risk, sorted.

@@ -68,7 +68,7 @@ func runInstallOnce(t *testing.T, b *testVM, hasRebootPolicy bool) {
 	}
 	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed: "+b.overrideState(t))
 	b.waitTemplateRestored(t)
-	require.Equal(t, "null", b.conditions(t))
+	harness.Eventually(t, func() bool { return b.conditions(t) == "null" }, "the warnings about an installation end with it")
 	b.waitRunning(t) // a restart needs a running VMI
 	b.reset(t, "ForceRestart")
 	want := "new:iso new:root new:root"

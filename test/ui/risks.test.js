@@ -87,6 +87,14 @@ const table = {
     vms: one({}),
     prepare: bootInstaller,
   },
+  InstallerRepeats: {
+    action: 'boot',
+    flag: '--accept-risk InstallerRepeats',
+    vms: one({}, (vm, spec) => {
+      vm.metadata.annotations = { 'kubevirt-redfish.io/run-strategy': 'Manual' };
+      spec.domain.devices.logSerialConsole = false;
+    }),
+  },
 
   QuorumReduced: { action: 'stop', vms: degradedPlane(5), prepare: healthy(4) },
   InstallerInterrupted: { action: 'restart', vms: one({}), prepare: bootInstaller },
@@ -106,12 +114,20 @@ const table = {
       spec.domain.firmware = { bootloader: { efi: { secureBoot: false } } };
     }),
   },
-  InstallerRepeats: {
+  LiveMigrationBlocked: {
     action: 'boot',
     vms: one({}, (vm, spec) => {
-      vm.metadata.annotations = { 'kubevirt-redfish.io/run-strategy': 'Manual' };
-      spec.domain.devices.logSerialConsole = false;
+      withClaim(vm, spec);
+      vm.spec.dataVolumeTemplates[0].spec.storage.accessModes = ['ReadWriteMany'];
     }),
+  },
+  BootImageCancelled: {
+    action: 'stop',
+    vms: one({ running: true }),
+    async prepare(name, image) {
+      await running(name);
+      await bootInstaller(name, image.replace('agent.iso', 'slow.iso'));
+    },
   },
   BootsOtherDevice: {
     action: 'boot',
@@ -147,7 +163,7 @@ const staysOffAfterReboot = one({}, (vm, spec) => {
   spec.domain.rebootPolicy = 'Terminate';
 });
 fleet.push(...staysOffAfterReboot('warned-command'), ...one({})('warned-page'));
-const server = await startServer({ fleet });
+const server = await startServer({ fleet, config: { datavolume: { access_mode: 'ReadWriteOnce' } } });
 
 /** @param {string} name */
 const uri = (name) => `/redfish/v1/Systems/cp1.${name}-0`;

@@ -36,11 +36,13 @@ func (s *testEnv) firstMember(t *testing.T) (vm *kubevirtv1.VirtualMachine, vmi 
 
 var noLogs = sim.Rule{Resource: "pods/log", Deny: true}
 
-func TestBootWarnsFirstIfTheInstallerWouldLoop(t *testing.T) {
+func TestBootNeedsConsentIfTheInstallerWouldLoop(t *testing.T) {
 	t.Parallel()
 	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --accept-risk GuestRunning"), loopWarning)
-	out := secondAttempt(t, noLogs).boot(t, "vm/prod-0 --accept-risk GuestRunning")
-	require.Regexp(t, "(?s)prod-0: warning: [^\n]*pods/log[^\n]*--disk-first.*prod-0: inserting", out)
+	s := secondAttempt(t, noLogs)
+	require.Regexp(t, "pods/log.*--disk-first.*use --accept-risk InstallerRepeats", s.boot(t, "vm/prod-0 --accept-risk GuestRunning"))
+	out := s.boot(t, "vm/prod-0 --accept-risk GuestRunning,InstallerRepeats")
+	require.Regexp(t, "(?s)prod-0: warning: [^\n]*pods/log.*prod-0: inserting", out)
 	require.Contains(t, out, "when the installer has finished, restart it")
 }
 

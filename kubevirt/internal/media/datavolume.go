@@ -108,18 +108,6 @@ func (s *Settings) dataVolume(m *model.Machine, device redfish.MediaID, medium *
 	if medium.Unverified && model.IsHTTPS(medium.Image) {
 		source.InsecureSkipVerify, source.CertConfigMap = new(true), ""
 	}
-	storage := &cdiv1beta1.StorageSpec{Resources: corev1.VolumeResourceRequirements{
-		Requests: corev1.ResourceList{corev1.ResourceStorage: *resource.NewQuantity(s.volumeSize(size), resource.BinarySI)},
-	}}
-	if s.StorageClass != "" {
-		storage.StorageClassName = &s.StorageClass
-	}
-	if s.AccessMode != "" {
-		storage.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.PersistentVolumeAccessMode(s.AccessMode)}
-	}
-	if s.VolumeMode != "" {
-		storage.VolumeMode = new(corev1.PersistentVolumeMode(s.VolumeMode))
-	}
 	annotations := map[string]string{
 		markers.Source: medium.Fingerprint,
 		"cdi.kubevirt.io/storage.deleteAfterCompletion": "false", // CDI before 1.62 would delete it
@@ -137,8 +125,25 @@ func (s *Settings) dataVolume(m *model.Machine, device redfish.MediaID, medium *
 			Annotations:     annotations,
 			OwnerReferences: []metav1.OwnerReference{m.OwnerReference()},
 		},
-		Spec: cdiv1beta1.DataVolumeSpec{Source: &cdiv1beta1.DataVolumeSource{HTTP: source}, Storage: storage},
+		Spec: cdiv1beta1.DataVolumeSpec{Source: &cdiv1beta1.DataVolumeSource{HTTP: source}, Storage: s.storageSpec(size)},
 	}
+}
+
+// storageSpec returns what the configuration says about the volume of an image of that size.
+func (s *Settings) storageSpec(size int64) *cdiv1beta1.StorageSpec {
+	storage := &cdiv1beta1.StorageSpec{Resources: corev1.VolumeResourceRequirements{
+		Requests: corev1.ResourceList{corev1.ResourceStorage: *resource.NewQuantity(s.volumeSize(size), resource.BinarySI)},
+	}}
+	if s.StorageClass != "" {
+		storage.StorageClassName = &s.StorageClass
+	}
+	if s.AccessMode != "" {
+		storage.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.PersistentVolumeAccessMode(s.AccessMode)}
+	}
+	if s.VolumeMode != "" {
+		storage.VolumeMode = new(corev1.PersistentVolumeMode(s.VolumeMode))
+	}
+	return storage
 }
 
 // createSecret stores the image server's credentials in CDI's format. The volume owns the Secret.

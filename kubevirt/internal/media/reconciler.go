@@ -30,6 +30,8 @@ type Reconciler struct {
 	RequeueAfter func(model.Key, time.Duration)
 
 	current atomic.Pointer[Settings]
+	// profiles is nil until RefreshProfiles has run.
+	profiles atomic.Pointer[profileCache]
 }
 
 // backgroundProbeTimeout limits the probe of an image server that did not respond during the request.

@@ -74,15 +74,24 @@ func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, stora
 		if err != nil {
 			return err
 		}
-		shared := *storage
-		shared.StorageClassName = class
-		shared.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}
-		if applyModes(&shared, slices.Concat(profile.Status.ClaimPropertySets, r.diskModes(m, *class))) {
-			*storage = shared
+		if r.shareOn(m, storage, *class, profile.Status.ClaimPropertySets) {
 			return nil
 		}
 	}
 	return nil
+}
+
+// shareOn makes the volume ReadWriteMany on the class if its profile or the VM's disks show that it can be. It reports
+// whether it has.
+func (r *Reconciler) shareOn(m *model.Machine, storage *cdiv1beta1.StorageSpec, class string, profile []cdiv1beta1.ClaimPropertySet) bool {
+	shared := *storage
+	shared.StorageClassName = &class
+	shared.AccessModes = []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany}
+	if !applyModes(&shared, slices.Concat(profile, r.diskModes(m, class))) {
+		return false
+	}
+	*storage = shared
+	return true
 }
 
 // hasBackingImage reports whether the class's volumes start as copies of a Longhorn image. Harvester makes such a class for

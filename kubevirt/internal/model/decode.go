@@ -90,6 +90,9 @@ func (w *WireVM) optionalFields() *OptionalFields {
 		ProbesLiveness:  w.Spec.Template.Spec.LivenessProbe != nil,
 		TracksBlocks:    w.Status.BlockTracking.State == "Enabled",
 	}
+	if attach := w.Spec.Template.Spec.Domain.Devices.PodInterface; attach != nil {
+		fields.NoPodInterface = !*attach
+	}
 	if firmware := w.Spec.Template.Spec.Domain.Firmware; firmware != nil {
 		fields.BootsKernel = firmware.KernelBoot.Container.KernelPath != ""
 	}

@@ -40,7 +40,7 @@ func (w *wireSpec) hardware() Hardware {
 	h.NICs = make([]NIC, 0, len(d.Devices.Interfaces))
 	for _, n := range d.Devices.Interfaces {
 		h.NICs = append(h.NICs, NIC{
-			Name: intern(n.Name), MAC: n.MAC, BootOrder: n.BootOrder,
+			Name: intern(n.Name), MAC: n.MAC, BootOrder: n.BootOrder, Absent: n.State == "absent",
 			Unbootable: bootorder.NetworkMedium(n.State, n.Passt != nil) == bootorder.NoSystem,
 		})
 	}

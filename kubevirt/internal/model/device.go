@@ -32,3 +32,21 @@ func (m *Machine) WillHaveHostDevices() bool {
 	isFromInstancetype := m.VM.Instancetype != "" && expanded != nil && expanded.Present.Details.Has(hostDevicesSet)
 	return isFromInstancetype || m.VM.Template.Present.Details.Has(hostDevicesSet)
 }
+
+// defaultInterface is the name of the interface that KubeVirt adds to a VMI whose spec has none.
+const defaultInterface = "default"
+
+// InterfacesWithoutMAC names the interfaces that get another MAC address with each VMI. KubeMacPool writes its addresses
+// into the template, so they count as fixed.
+func (m *Machine) InterfacesWithoutMAC() (names []string) {
+	nics := m.VM.Template.NICs
+	if len(nics) == 0 && !m.VM.OptionalFields().NoPodInterface {
+		return []string{defaultInterface}
+	}
+	for _, n := range nics {
+		if n.MAC == "" && !n.Absent {
+			names = append(names, n.Name)
+		}
+	}
+	return names
+}

@@ -109,6 +109,8 @@ type NIC struct {
 	BootOrder int64
 	// Unbootable is true for an interface that is down or absent, or whose binding ignores bootOrder.
 	Unbootable bool
+	// Absent is true for an interface that a new VMI does not get.
+	Absent bool
 }
 
 // Capabilities lists the optional features that the cluster offers.

@@ -89,6 +89,7 @@ type OptionalFields struct {
 	BootsKernel     bool   // firmware.kernelBoot names a kernel
 	TracksBlocks    bool   // changed block tracking is on
 	ProbesLiveness  bool   // the template has a livenessProbe
+	NoPodInterface  bool   // autoattachPodInterface is false
 	BootRecord      string // the template's [BootRecordAnnotation]
 	StartFailures   int
 	RetryAfter      *time.Time // nil if KubeVirt reports none

@@ -199,6 +199,7 @@ type wireDomain struct {
 		TPM            *wireTPM   `json:"tpm"`
 		HostDevices    []struct{} `json:"hostDevices"`
 		DisableHotplug bool       `json:"disableHotplug"`
+		PodInterface   *bool      `json:"autoattachPodInterface"`
 		SerialConsole  *bool      `json:"autoattachSerialConsole"`
 		LogConsole     *bool      `json:"logSerialConsole"`
 	} `json:"devices"`

@@ -123,8 +123,9 @@ func TestConditionsReportTheFallback(t *testing.T) {
 		require.Equal(t, redfish.HealthOK, renderSystem(m, nil).Status.Health)
 		var texts []string
 		for _, c := range renderSystem(m, nil).Status.Conditions {
-			// The fake VM is Halted while it boots, and the loss of boot entries has its own test.
-			if !strings.Contains(c.Message, "shutting down") && !strings.Contains(c.Message, "EFI boot entries") {
+			// The fake VM is Halted while it boots, and what a new VMI loses has its own tests.
+			isAboutLostState := strings.Contains(c.Message, "EFI boot entries") || strings.Contains(c.Message, "MAC address")
+			if !strings.Contains(c.Message, "shutting down") && !isAboutLostState {
 				texts = append(texts, c.Message)
 			}
 		}

@@ -11,9 +11,8 @@ import (
 
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.
 func bootConditions(m *model.Machine, known *model.Capabilities, now time.Time) []redfish.Condition {
-	caps := assumedCapabilities(m, known)
 	var list []redfish.Condition
-	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, known)}, installationWarnings(m, caps, now)...) {
+	for _, message := range append([]string{httpBootWarning(m), targetWarning(m), rebootWarning(m, known)}, installationWarnings(m, now)...) {
 		if message != "" {
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
@@ -101,36 +100,14 @@ func hasRepeatedInstaller(m *model.Machine) bool {
 	return record.Describes(m.VMI.UID) && !record.Repeated.IsZero() && !record.Disk && !m.IsStopping()
 }
 
-// replacedAtReboot returns the hardware of the installer's VMI if its reboot leads to a new VMI, or else nil.
-func replacedAtReboot(m *model.Machine, caps model.Capabilities) *model.Hardware {
-	template := &m.VM.Template
-	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() {
-		if template.RebootPolicy == model.RebootPolicyTerminate || outlastsReboot(m, b) && m.CanLogBoots(caps) {
-			return template
-		}
-		return nil
-	}
-	if !m.IsActive() {
-		return nil
-	}
-	terminates := m.VMI.Hardware.RebootPolicy == model.RebootPolicyTerminate && template.RebootPolicy != model.RebootPolicyTerminate
-	if terminates || m.IsLogFollowed(caps) && m.MustRestartAtReboot() {
-		return &m.VMI.Hardware // it has consumed an override
-	}
-	return nil
-}
-
 // outlastsReboot reports whether a one-time override will still be in effect after a guest's reboot.
 func outlastsReboot(m *model.Machine, b *model.BootState) bool {
 	return b.BootsInstallerOnce() && !b.AfterDisk && m.VM.Template.RebootPolicy != model.RebootPolicyTerminate && len(m.BootDevices().SelectedBy(b)) > 0
 }
 
 // installationWarnings say why an installation that runs or is due would not end as planned.
-func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Time) (warnings []string) {
+func installationWarnings(m *model.Machine, now time.Time) (warnings []string) {
 	var risks []risk.Risk
-	if h := replacedAtReboot(m, caps); h != nil {
-		risks = slices.Concat(discardedInstallation(m), changingMACAddresses(h))
-	}
 	switch b := m.Override(); {
 	case b.IsArmed() && b.BootsInstallerOnce():
 		risks = append(risks, otherBootDevice(m, b.WithoutOverride())...)
@@ -141,7 +118,7 @@ func installationWarnings(m *model.Machine, caps model.Capabilities, now time.Ti
 		risks = append(risks, otherBootDevice(m, b)...)
 	}
 	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() || m.Installation().MayRunInstaller(now) {
-		risks = append(risks, probedInstaller(m)...)
+		risks = slices.Concat(risks, discardedInstallation(m), changingMACAddresses(m), probedInstaller(m))
 	}
 	for _, r := range risks {
 		warnings = append(warnings, r.String())

@@ -54,3 +54,23 @@ func TestInstallerRepeatsOnAReusedVolumeThatIsDeclaredBlank(t *testing.T) {
 	require.NotEmpty(t, riskOf(s, risk.InstallerRepeats).ID)
 	require.True(t, s.KubeVirt.RebootRepeatsInstaller)
 }
+
+func TestInstallerLoopNeedsConsentOnlyIfItIsKnownAndHasADisk(t *testing.T) {
+	for name, tc := range map[string]struct {
+		change func(*plainVM)
+		caps   *model.Capabilities
+		want   bool
+	}{
+		"no log":             {func(*plainVM) {}, &model.Capabilities{}, true},
+		"not detected yet":   {func(*plainVM) {}, nil, false},
+		"with the log":       {func(*plainVM) {}, &model.Capabilities{ConsoleLog: true, ReadLogs: true}, false},
+		"with rebootPolicy":  {func(*plainVM) {}, &model.Capabilities{RebootPolicy: true}, false},
+		"the disk is first":  {func(p *plainVM) { p.Annotations[markers.BootDiskFirst] = "true" }, &model.Capabilities{}, false},
+		"the VM has no disk": {func(p *plainVM) { setDevices(&p.Spec.Template.Spec, "nic") }, &model.Capabilities{}, false},
+	} {
+		p := newPlainVM()
+		tc.change(p)
+		s := renderSystem(asServerSees(t, p.VirtualMachine, nil).AsStarted(), nil, func(in *Input) { in.Capabilities = tc.caps })
+		require.Equal(t, tc.want, riskOf(s, risk.InstallerRepeats).Consent != "", name)
+	}
+}

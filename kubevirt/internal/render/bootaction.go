@@ -2,9 +2,12 @@ package render
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -56,4 +59,38 @@ func appliedAction(m *model.Machine, t *redfish.Task, now time.Time) *redfish.Ta
 		}
 	}
 	return t
+}
+
+// cancelledBootAction lists the actions that end a pending KubeVirt.BootImage. The rules are in package plan.
+func cancelledBootAction(m *model.Machine) []risk.Risk {
+	r := risk.New(risk.BootImageCancelled, "A boot from an ISO is pending, and this cancels it.", "To keep it, wait until the VM has started.")
+	switch a := m.BootAction(); {
+	case a.Is(model.ActionImporting):
+		r.Actions = slices.Concat(r.Actions, resetsThatEndTheImport(m))
+		if efi, _ := m.Firmware(); efi { // that target inserts an image
+			r.OverrideTargets = []string{string(redfish.BootHTTP)}
+		}
+		replaced := risk.New(risk.BootImageCancelled, "A boot from an ISO is pending. A boot from another ISO, or with other options, replaces it.", "")
+		replaced.Actions = []risk.Action{risk.BootImage}
+		return []risk.Risk{r, replaced}
+	case !a.IsApplied(), a.Is(model.ActionCancelling), m.IsCDOverrideConsumed():
+		return nil
+	default:
+		// Cd is among the targets, because the action needs it with Once. UefiHttp is refused while the CD has the image.
+		targets := slices.DeleteFunc(m.BootTargets(), func(target redfish.BootSource) bool { return target == redfish.BootHTTP })
+		r.OverrideTargets = text.Strings(targets)
+		return []risk.Risk{r}
+	}
+}
+
+// resetsThatEndTheImport leaves out a power-off, which ends the action in every state.
+func resetsThatEndTheImport(m *model.Machine) []risk.Action {
+	switch {
+	case m.Intent().Power == record.Off:
+		return []risk.Action{risk.Start, risk.Restart}
+	case m.BootAction().Reset == redfish.ResetGracefulRestart: // a paused guest cannot shut down
+		return []risk.Action{risk.Pause}
+	default:
+		return nil
+	}
 }

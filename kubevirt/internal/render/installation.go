@@ -34,8 +34,12 @@ func probedInstaller(m *model.Machine) []risk.Risk {
 // installerRepeats has the causes in its message, because clients replace the resolution with their own.
 func installerRepeats(m *model.Machine, known *model.Capabilities) risk.Risk {
 	const message = "The installer runs again at every reboot from inside the guest, until the VM is restarted from outside, because neither rebootPolicy nor the serial console log can be used."
-	return risk.New(risk.InstallerRepeats, withLogObstacles(message, &m.VM.Template, known),
+	r := risk.New(risk.InstallerRepeats, withLogObstacles(message, &m.VM.Template, known),
 		"If the disk is not bootable, annotate the VM with "+markers.BootDiskFirst+"=true.")
+	if m.InstallationDisk() == nil { // there is nothing to overwrite
+		r.Consent = ""
+	}
+	return r
 }
 
 // withLogObstacles blames no setting before the capabilities have been detected.
@@ -53,12 +57,10 @@ func discardedInstallation(m *model.Machine) []risk.Risk {
 	return nil
 }
 
-func changingMACAddresses(h *model.Hardware) (list []risk.Risk) {
-	for _, n := range h.NICs {
-		if n.MAC == "" {
-			message := "The guest's reboot replaces the VMI, which may change the MAC address of interface " + n.Name + "."
-			list = append(list, risk.New(risk.MACAddressChanges, message, "Set its macAddress."))
-		}
+func changingMACAddresses(m *model.Machine) (list []risk.Risk) {
+	for _, name := range m.InterfacesWithoutMAC() {
+		message := "Every new VMI may change the MAC address of interface " + name + ", so an installed system may lose its network."
+		list = append(list, risk.New(risk.MACAddressChanges, message, "Give the interface a macAddress in the VirtualMachine."))
 	}
 	return list
 }

@@ -100,3 +100,27 @@ func TestOnlyALivenessProbeEndangersAnInstaller(t *testing.T) {
 		require.Equal(t, warns, hasCondition(renderSystem(m, nil), "livenessProbe"), spec)
 	}
 }
+
+func TestStateThatANewVMILosesIsAWarningHoweverTheRebootIsHandled(t *testing.T) {
+	for devices, want := range map[string]string{
+		`{"interfaces":[{"name":"a"}]}`:                                  "interface a,",
+		`{"interfaces":[{"name":"a","state":"down"}]}`:                   "interface a,",
+		`{"interfaces":[{"name":"a","state":"absent"}]}`:                 "",
+		`{"interfaces":[{"name":"a","macAddress":"02:00:00:00:00:01"}]}`: "",
+		`{}`:                               "interface default,",
+		`{"autoattachPodInterface":false}`: "",
+	} {
+		for _, caps := range []*model.Capabilities{nil, {}, {ConsoleLog: true, ReadLogs: true}, {RebootPolicy: true}} {
+			detected := func(in *Input) { in.Capabilities = caps }
+			m := &model.Machine{VM: vmWith(t, `{"domain":{"devices":`+devices+`},"volumes":[{"name":"root","emptyDisk":{}}]}`)}
+			s := renderSystem(m, nil, detected)
+			require.Equal(t, want != "", warnsOfBoot(s, risk.MACAddressChanges, want), "%s %+v", devices, caps)
+			require.Empty(t, s.Status.Conditions)
+
+			m.Boot = model.OnceFromCD
+			s = renderSystem(m, nil, detected)
+			require.Equal(t, want != "", hasCondition(s, "MAC address of "+want), "%s %+v", devices, caps)
+			require.True(t, hasCondition(s, "is lost when the VM stops"), "%+v", caps)
+		}
+	}
+}

@@ -14,8 +14,9 @@ import (
 // riskReport is the one home of the rules by which the commands and the web UI warn and ask for consent.
 func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Report {
 	next := m.NextBoot().Devices
+	risks := slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in), cancelledBootAction(m))
 	return risk.Report{
-		Risks:           append([]risk.Risk{}, slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in))...),
+		Risks:           append([]risk.Risk{}, risks...),
 		Activities:      activities(m, power, in.Now),
 		NextFirmware:    m.NextFirmware(),
 		NextBoot:        describeDevices(next),
@@ -138,7 +139,8 @@ func memberRisks(m *model.Machine, in Input) []risk.Risk {
 // imageRisks are about an installation that would begin now.
 func imageRisks(m *model.Machine, in Input) []risk.Risk {
 	m = m.WithDiskHistory(in.Claims) // as the boot itself is planned
-	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()), probedInstaller(m))
+	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()), probedInstaller(m),
+		changingMACAddresses(m), blockedMigration(m, in.ImageAccess))
 	if losesBootEntries(m.FirmwareSource()) {
 		list = append(list, bootEntriesLost)
 	}
@@ -149,9 +151,7 @@ func imageRisks(m *model.Machine, in Input) []risk.Risk {
 	case caps == nil:
 	case m.RebootRepeatsInstaller(*caps):
 		list = append(list, installerRepeats(m, caps))
-	case m.RebootReplacesInstaller(*caps):
-		list = append(list, changingMACAddresses(&m.VM.Template)...)
-	default: // the disk goes first
+	case !m.RebootReplacesInstaller(*caps): // the disk goes first
 		list = append(list, skippedInstaller(m)...)
 	}
 	return list

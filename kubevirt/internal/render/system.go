@@ -30,6 +30,7 @@ type Input struct {
 	Claims     model.Claims
 	// Capabilities is nil until they have been detected.
 	Capabilities *model.Capabilities
+	ImageAccess  model.ImageAccess
 }
 
 // isOutOfDate reports whether the cache may be.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -29,9 +28,6 @@ func VirtualMedia(m *model.Machine, device redfish.MediaID, unverified bool, now
 	}
 	return d
 }
-
-// trackedMediumWarning: KubeVirt keeps an overlay for each volume name (pkg/virt-launcher/virtwrap/storage/cbt.go).
-const trackedMediumWarning = "The VM has changed block tracking, whose overlay for this drive outlasts the medium. The guest may not be able to read a later image."
 
 func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfish.Status {
 	medium, s := m.Medium(device), healthy
@@ -59,8 +55,8 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 	if medium.IsCopied() {
 		add(newCondition(redfish.HealthOK, "The medium came with the VM's spec, as from a clone or a backup.", time.Time{}))
 	}
-	if medium.IsInserted() && m.VM.OptionalFields().TracksBlocks {
-		add(newCondition(redfish.HealthWarning, trackedMediumWarning, time.Time{}))
+	for _, c := range sideEffects(m, device) {
+		add(c)
 	}
 	if m.IsMissingFromTemplate(device) {
 		add(newCondition(redfish.HealthWarning, "The medium is not in the VM's spec, as after a restore or a GitOps sync. It returns at the next start through Redfish.", time.Time{}))
@@ -109,7 +105,7 @@ func guestCondition(m *model.Machine, device redfish.MediaID, now time.Time) red
 	late := m.VMI.HasRun() && model.IsStalled(model.Latest(since, m.VMI.RunningSince), now)
 	switch blocker := m.HotplugBlocker(); {
 	case m.IsInGuest(device):
-		return migrationCondition(m, device)
+		return redfish.Condition{}
 	case blocker != "" && (medium.Is(model.MediaReady) || m.VMI.GuestPVC(device) != ""):
 		return newCondition(redfish.HealthWarning, "The VM has "+blocker+", so the medium of a running guest cannot change. Reset the system through Redfish.", since)
 	case m.VMI.Hardware.Drive(device).IsFixed(), m.VMI.Hardware.HasLegacyCD(medium):
@@ -136,15 +132,6 @@ func ejectCondition(m *model.Machine, late bool, since time.Time) redfish.Condit
 	default:
 		return newCondition(redfish.HealthOK, "The ejected medium is being removed from the guest.", since)
 	}
-}
-
-// migrationCondition warns if KubeVirt names the device's volume as the reason why the VMI cannot migrate.
-func migrationCondition(m *model.Machine, device redfish.MediaID) redfish.Condition {
-	c, pvc := m.VMI.Conditions.Find("LiveMigratable"), m.VMI.GuestPVC(device)
-	if !c.HasStatus("False") || pvc == "" || !strings.Contains(c.Message, pvc) {
-		return redfish.Condition{}
-	}
-	return newCondition(redfish.HealthWarning, "The medium prevents live migration. Set datavolume.storage_class to a class with ReadWriteMany volumes.", c.Since)
 }
 
 func virtualCDOf(m *model.Machine) redfish.VirtualCD {
