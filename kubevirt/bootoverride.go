@@ -46,6 +46,9 @@ func (b *Backend) planChange(ctx context.Context, m *model.Machine, change redfi
 	if err != nil {
 		return plan.Patch{}, err
 	}
+	if err := plan.CheckSwitchToBIOS(m, change, b.claims(m.Namespace), b.Now()); err != nil {
+		return plan.Patch{}, err
+	}
 	var caps model.Capabilities
 	if plan.AffectsBoot(change) {
 		if caps, err = b.client.Capabilities(ctx, m); err != nil {

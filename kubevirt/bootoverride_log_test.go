@@ -286,7 +286,8 @@ func TestSystemWarnsWhileTheLogIsUnreadable(t *testing.T) {
 func TestBootModeAndOverrideCanChangeTogether(t *testing.T) {
 	t.Parallel()
 	b, _ := startOldCluster(t).startReplica(t)
-	for _, efi := range []bool{false, true, false} {
+	b.configure(t, legacyMode) // beside a target, Legacy does not switch a VM that has run
+	for _, efi := range []bool{false, true} {
 		change := modeltest.BootOverride(redfish.BootOnce, redfish.BootPxe)
 		change.UEFI, change.SecureBoot = &efi, new(false)
 		b.configure(t, change)
@@ -296,6 +297,8 @@ func TestBootModeAndOverrideCanChangeTogether(t *testing.T) {
 		}
 		require.Equal(t, want, b.liveVM(t).Spec.Template.Spec.Domain.Firmware.Bootloader)
 	}
+	b.configure(t, legacyMode)
+	require.Equal(t, &virtv1.Bootloader{BIOS: &virtv1.BIOS{UseSerial: new(true)}}, b.liveVM(t).Spec.Template.Spec.Domain.Firmware.Bootloader)
 	b.configure(t, modeltest.BootOverride(redfish.BootDisabled, redfish.BootNone))
 	require.Equal(t, &virtv1.Bootloader{BIOS: &virtv1.BIOS{}}, b.liveVM(t).Spec.Template.Spec.Domain.Firmware.Bootloader)
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// Kinds of ErrInvalid with which [Machine].Configure rejects the target [BootHTTP].
+// Kinds of ErrInvalid with which [Machine].Configure rejects a target.
 var (
 	// ErrBootURI means that the image of HttpBootUri is not allowed, missing or no ISO.
 	ErrBootURI = fmt.Errorf("%w for HttpBootUri", ErrInvalid)

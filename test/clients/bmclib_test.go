@@ -29,6 +29,7 @@ func TestBmclib(t *testing.T) {
 	b := bmclib(filepath.Join(t.TempDir(), "bmclib"))
 	harness.Host().Run(t, "go", "build", "-C", "bmclib", "-buildvcs=false", "-o", string(b), ".")
 	t.Run("power", b.testPower)
+	t.Run("default boot mode", b.testDefaultBootMode)
 	t.Run("virtual media", b.testVirtualMedia)
 	t.Run("inventory", b.testInventory)
 }
@@ -54,6 +55,15 @@ func (b bmclib) testPower(t *testing.T) {
 	m.waitOff(t)
 	m.requireCleanShutdown(t)
 	require.Empty(t, m.get(t, "/SessionService/Sessions").at("Members"))
+}
+
+// bmclib sends the mode Legacy with every target, unless its caller asks for EFI.
+func (b bmclib) testDefaultBootMode(t *testing.T) {
+	m := newMachine(t)
+	b.call(t, m, "legacy-boot", "pxe")
+	b.call(t, m, "power", "on")
+	m.waitBoots(t, "nic")
+	require.True(t, m.vmi(t).IsBootloaderEFI())
 }
 
 func (b bmclib) testVirtualMedia(t *testing.T) {

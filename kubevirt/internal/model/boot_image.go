@@ -13,10 +13,8 @@ var OnceFromCD = &BootState{Enabled: redfish.BootOnce, Target: redfish.BootCd}
 // NextFirmware returns what an image must be bootable with. That is unknown until a preference has been applied, and on
 // architectures whose default differs from that of amd64.
 func (m *Machine) NextFirmware() iso.Firmware {
-	template := &m.VM.Template
-	awaitsPreference := m.VM.Preference != "" && !template.HasBootloader() && m.FirmwareSource() == template
 	switch {
-	case awaitsPreference, !template.IsAMD64():
+	case m.awaitsPreference(), !m.VM.Template.IsAMD64():
 		return ""
 	case m.FirmwareSource().EFI:
 		return iso.UEFI

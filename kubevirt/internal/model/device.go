@@ -6,24 +6,38 @@ type wireTPM struct {
 }
 
 func (t *wireTPM) details() FieldDetails {
-	if t == nil {
+	switch {
+	case t == nil:
 		return 0
+	case t.Enabled != nil && !*t.Enabled:
+		return tpmDisabled
+	case t.Persistent:
+		return tpmPersistent
+	default:
+		return tpmVolatile
 	}
-	isEnabled := t.Enabled == nil || *t.Enabled
-	return tpmSet | detailIf(isEnabled && !t.Persistent, tpmVolatile)
 }
 
 // HasVolatileTPM reports whether the spec has a TPM whose state is lost with the VMI.
-func (h *Hardware) HasVolatileTPM() bool { return h.Present.Details.Has(tpmVolatile) }
+func (h *Hardware) HasVolatileTPM() bool { return h.Present.Details.tpm() == tpmVolatile }
 
 // WillHaveVolatileTPM is [Hardware.HasVolatileTPM] for the next VMI. A preference applies only if the template has no tpm at
 // all (pkg/instancetype/preference/apply: device.go).
 func (m *Machine) WillHaveVolatileTPM() bool {
-	if template := &m.VM.Template; m.VM.Preference == "" || template.Present.Details.Has(tpmSet) {
+	if template := &m.VM.Template; m.VM.Preference == "" || template.Present.Details.tpm() != 0 {
 		return template.HasVolatileTPM()
 	}
 	expanded := m.Hardware()
 	return expanded != nil && expanded.HasVolatileTPM()
+}
+
+// WillHavePersistentTPM is true only if that is certain. The TPM of a VMI may come from an earlier template.
+func (m *Machine) WillHavePersistentTPM() bool {
+	tpm := m.VM.Template.Present.Details.tpm()
+	if tpm == 0 && m.isExpanded() {
+		tpm = m.Expanded.Present.Details.tpm()
+	}
+	return tpm == tpmPersistent
 }
 
 // WillHaveHostDevices reports whether the template or the instance type passes a device through to the next VMI.

@@ -69,7 +69,7 @@ func (m *Machine) SecureBootOf(h *Hardware) bool {
 func (m *Machine) FixedSecureBoot() *bool {
 	h := m.FirmwareSource()
 	switch stored := m.CurrentEFIStore(); {
-	case !h.Present.Persistent && !m.Override().Persistent:
+	case !m.HasPersistentEFI():
 		return nil
 	case stored != nil:
 		return &stored.SecureBoot
@@ -78,6 +78,35 @@ func (m *Machine) FixedSecureBoot() *bool {
 	default:
 		return nil
 	}
+}
+
+// HasPersistentEFI reports whether the VM keeps its EFI variables while it has UEFI. If only an unknown preference can tell,
+// the PVC is the evidence.
+func (m *Machine) HasPersistentEFI() bool {
+	if m.awaitsPreference() && m.StatePVC != nil {
+		return true
+	}
+	return m.FirmwareSource().Present.Persistent || m.Override().Persistent
+}
+
+// MayHaveEFIVariables reports whether a guest may have stored some. The PVC of an active VMI may not be cached yet.
+func (m *Machine) MayHaveEFIVariables(claims Claims) bool {
+	switch {
+	case !m.HasPersistentEFI():
+		return false
+	case m.StatePVC != nil:
+		return true
+	case claims == nil:
+		return m.HasStarted()
+	default:
+		return m.IsActive() && m.VMI.Hardware.Present.Persistent
+	}
+}
+
+// awaitsPreference reports whether the VM's preference selects the firmware, and has not been applied yet.
+func (m *Machine) awaitsPreference() bool {
+	template := &m.VM.Template
+	return m.VM.Preference != "" && !template.HasBootloader() && m.FirmwareSource() == template
 }
 
 // StaysSecure reports whether a client has disabled Secure Boot although the store keeps it enabled.
@@ -92,8 +121,13 @@ func (m *Machine) StaysSecure() bool {
 }
 
 func (m *Machine) SecureBootRemedy() string {
-	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, power off and delete the PVC labelled " +
-		record.PersistentStateLabel + "=" + m.Name + " (on Harvester, remove its ownerReferences first); this also deletes the boot entries and the TPM state."
+	return "The VM's persistent EFI variables keep the Secure Boot state of their first start. To change it, " + m.StatePVCRemoval()
+}
+
+// StatePVCRemoval ends a sentence that says how to get rid of the persistent EFI variables.
+func (m *Machine) StatePVCRemoval() string {
+	return "power off and delete the PVC labelled " + record.PersistentStateLabel + "=" + m.Name +
+		" (on Harvester, remove its ownerReferences first); this also deletes the boot entries and the TPM state."
 }
 
 // Firmware returns the firmware settings for the next start.

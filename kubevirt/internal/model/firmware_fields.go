@@ -15,11 +15,15 @@ const (
 	// OnlySMM says that features holds nothing but SMM, and OnlyAsset that chassis holds nothing but the asset tag.
 	OnlySMM
 	OnlyAsset
-	// tpmSet says that devices.tpm is present, and tpmVolatile that it is enabled but not persistent.
-	tpmSet
+	// These two bits are one value, which is 0 if devices.tpm is absent. Read it with [FieldDetails.tpm].
 	tpmVolatile
+	tpmPersistent
 	hostDevicesSet
+
+	tpmDisabled = tpmVolatile | tpmPersistent
 )
+
+func (d FieldDetails) tpm() FieldDetails { return d & tpmDisabled }
 
 func (d FieldDetails) Has(detail FieldDetails) bool { return d&detail != 0 }
 

@@ -111,7 +111,7 @@ func (m *Machine) SetParsedVM(vm *VM, records Records) {
 }
 
 func (m *Machine) SetVMI(vmi *VMI) {
-	if vmi == nil && m.VMI != nil && m.Expanded == nil {
+	if vmi == nil && m.VMI != nil && !m.isExpanded() {
 		m.Expanded = &m.VMI.Hardware // an approximation until the spec has been expanded
 	}
 	isSameVMI := vmi != nil && m.VMI != nil && vmi.UID == m.VMI.UID

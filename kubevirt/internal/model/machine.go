@@ -87,6 +87,11 @@ type ExpansionKey struct {
 
 func (r *VM) ExpansionKey() ExpansionKey { return ExpansionKey{r.UID, r.Generation, r.Revisions} }
 
+// isExpanded reports whether Expanded stems from the VM's present spec.
+func (m *Machine) isExpanded() bool {
+	return m.Expanded != nil && m.VM != nil && m.ExpandedFor == m.VM.ExpansionKey()
+}
+
 // NeedsExpansion reports whether the hardware is unknown until the instance type and preference are applied.
 func (m *Machine) NeedsExpansion() bool {
 	if m.VM == nil || m.IsActive() {

@@ -49,24 +49,9 @@ func checkFirmware(m *model.Machine, change redfish.Change, efi, secure bool) er
 		return Invalid("Secure Boot requires the boot mode UEFI.")
 	case secure && !old.SecureBoot && architecture != model.ArchitectureAMD64:
 		return Invalid("Secure Boot is not available on architecture " + architecture + ".")
-	case !efi:
-		return checkSwitchToBIOS(m, change)
 	default:
 		return nil
 	}
-}
-
-// checkSwitchToBIOS rejects Legacy where it is probably a client's default for one boot. The switch would outlast that
-// boot, and take Secure Boot with it. bmclib then repeats its request without the mode.
-func checkSwitchToBIOS(m *model.Machine, change redfish.Change) error {
-	_, secure := m.Firmware()
-	setsTarget := change.Target != nil && *change.Target != redfish.BootNone
-	if !secure || m.StaysSecure() || !setsTarget || change.SecureBoot != nil {
-		return nil
-	}
-	const reason = "The boot mode Legacy is permanent and would turn Secure Boot off. " +
-		"Send the target with the mode UEFI or without a mode, or first set Legacy without a target."
-	return &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: reason}
 }
 
 // newFirmwareChange describes the firmware as it is, before any change.
@@ -112,11 +97,14 @@ func planFirmware(m *model.Machine, record model.FirmwareChange, efi, secure boo
 // readsBack reports whether the original firmware would be reported at once with the original bootloader. If that leaves
 // the choice to the preference, the report comes from the last expanded spec or VMI, which may have the changed firmware.
 func readsBack(m *model.Machine, record model.FirmwareChange) bool {
-	if !m.LeavesToPreference(record.Original) {
-		return true
+	if !m.LeavesToPreference(record.Original) { // it may have done so until the preference was removed
+		return record.EFI == (record.Original.Kind == model.BootloaderEFI)
 	}
 	if m.NeedsExpansion() { // the expansion that is under way may have the changed firmware
 		return false
+	}
+	if m.StatePVC != nil && m.HasPersistentEFI() && !record.Original.Persistent.IsTrue() {
+		return false // nothing shows whether the preference still keeps the variables
 	}
 	restored := m.WithBootloader(record.Original, record.SecureBoot)
 	source := restored.FirmwareSource()
@@ -129,7 +117,7 @@ func explicitBootloader(m *model.Machine, original model.Bootloader, efi, secure
 		return model.Bootloader{Kind: model.BootloaderBIOS}
 	}
 	b := model.Bootloader{Kind: model.BootloaderEFI, SecureBoot: model.NewOptionalBool(secure), Persistent: original.Persistent}
-	if m.FirmwareSource().Present.Persistent || m.Override().Persistent { // from the preference, or from before the switch to BIOS
+	if m.HasPersistentEFI() {
 		b.Persistent = model.NewOptionalBool(true)
 	}
 	return b

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -67,8 +68,8 @@ func TestLegacyWithATargetDoesNotTurnSecureBootOff(t *testing.T) {
 		d := newFakeVMWithDomain(t, tc.domain)
 		change := modeltest.BootOverride(redfish.BootOnce, tc.target)
 		change.UEFI, change.SecureBoot = new(false), tc.secureBoot
-		_, err := Configure(d.machine(), change, d.caps)
-		require.ErrorIs(t, err, tc.want, name)
+		noClaims := func(model.Key) record.ClaimOrigin { return record.ClaimOrigin{} }
+		require.ErrorIs(t, CheckSwitchToBIOS(d.machine(), change, noClaims, modeltest.Noon), tc.want, name)
 	}
 }
 
@@ -171,4 +172,57 @@ func TestSecureBootThatAPreferenceTurnsOffCanBeEnabled(t *testing.T) {
 	require.False(t, secure)
 	d.configureWithVMI(secureOn, insecure)
 	d.requireDomain(`"features":{"smm":{}},"firmware":{"bootloader":{"efi":{"secureBoot":true}}}`)
+}
+
+func TestRestorationDoesNotRelyOnAPreferenceThatIsGone(t *testing.T) {
+	d := newFakeVMWithDomain(t, `"firmware":{}`)
+	d.configureWithVMI(secureOn, &model.Hardware{EFI: true})
+	d.configure(secureOff)
+	d.requireDomain(insecureEFI)
+}
+
+// configureWithStore applies a change to a stopped VM that has a preference and a persistent-state PVC.
+func (d *fakeVM) configureWithStore(change redfish.Change, expanded *model.Hardware) {
+	d.t.Helper()
+	m := d.machine()
+	m.VM.Preference = "VirtualMachineClusterPreference/a"
+	m.StatePVC = &model.Meta{UID: "state"}
+	if expanded != nil {
+		m.Expanded = expanded
+		m.ExpandedFor = m.VM.ExpansionKey()
+	}
+	patch, err := Configure(m, change, d.caps)
+	require.NoError(d.t, err)
+	d.apply(patch)
+}
+
+func TestUEFIKeepsTheVariablesOfAnUnknownPreference(t *testing.T) {
+	d := newFakeVMWithDomain(t, `"firmware":{}`)
+	d.configureWithStore(toUEFI, nil)
+	d.requireDomain(`"firmware":{"bootloader":{"efi":{"persistent":true,"secureBoot":false}}}`)
+}
+
+// The expansion shows the template's bootloader, and so not whether the preference has changed.
+func TestStoredVariablesAreNotHandedBackToAPreference(t *testing.T) {
+	persistent := &model.Hardware{EFI: true, Present: model.SpecFields{Persistent: true}}
+	d := newFakeVMWithDomain(t, `"firmware":{}`)
+	d.configureWithVMI(toBIOS, persistent)
+	d.configureWithVMI(toUEFI, &model.Hardware{})
+	d.configureWithStore(redfish.Change{Enabled: new(redfish.BootDisabled)}, persistent)
+	d.requireDomain(`"firmware":{"bootloader":{"efi":{"persistent":true,"secureBoot":false}}}`)
+}
+
+// Without the permission to expand the spec, the last VMI is all that tells what the preference selects.
+func TestOverrideDoesNotGiveBIOSToAVMWhosePreferenceHasChangedToUEFI(t *testing.T) {
+	d := newFakeVMWithDomain(t, `"firmware":{}`)
+	m := d.machine()
+	m.VM.Preference = "VirtualMachineClusterPreference/a"
+	for _, hardware := range []model.Hardware{{}, {EFI: true}} {
+		m.SetVMI(&model.VMI{Phase: model.PhaseRunning, Hardware: hardware})
+		m.SetVMI(nil)
+	}
+	patch, err := Configure(m, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd), model.Capabilities{ConsoleLog: true, ReadLogs: true})
+	require.NoError(t, err)
+	d.apply(patch)
+	d.requireDomain(`"firmware":{}`)
 }

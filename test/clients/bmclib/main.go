@@ -1,7 +1,7 @@
 // Command bmclib makes one call of the bmclib library, in a session of its own as Tinkerbell's Rufio does, and prints
 // the result as JSON.
 //
-//	bmclib https://USER:PASSWORD@HOST:PORT SYSTEM state | power STATE | boot DEVICE | override | media URL | inventory
+//	bmclib https://USER:PASSWORD@HOST:PORT SYSTEM state | power STATE | [legacy-]boot DEVICE | override | media URL | inventory
 package main
 
 import (
@@ -53,9 +53,9 @@ func call(ctx context.Context, client *bmclib.Client, command, argument string) 
 		return client.GetPowerState(ctx)
 	case "power":
 		return client.SetPowerState(ctx, argument)
-	case "boot":
-		const persistent, efi = false, true
-		return client.SetBootDevice(ctx, argument, persistent, efi)
+	case "boot", "legacy-boot":
+		const persistent = false
+		return client.SetBootDevice(ctx, argument, persistent, command == "boot")
 	case "override":
 		return client.GetBootDeviceOverride(ctx)
 	case "media":
