@@ -136,6 +136,7 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	b.client = &apply.Client{
 		Clients: clients, Store: b.store, Permissions: b.permissions, Backoff: apply.NewBackoff(now, b.Logger),
 		Logger: b.Logger, Now: now, UpdateTimeout: b.UpdateTimeout, OnCapabilityLoss: b.reconciler.enqueueAll,
+		OnPatch: b.reportUndoneEdits,
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)

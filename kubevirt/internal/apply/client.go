@@ -25,6 +25,8 @@ type Client struct {
 	UpdateTimeout time.Duration
 	// OnCapabilityLoss is called when KubeVirt loses a capability, so that its uses are removed from templates.
 	OnCapabilityLoss func()
+	// OnPatch, if set, gets the machine for which a patch was planned, and the VM that has resulted.
+	OnPatch func(m *model.Machine, patched *model.VM)
 
 	detected      capabilityCache
 	confirmations confirmations
@@ -45,10 +47,14 @@ func (c *Client) sendPatch(ctx context.Context, m *model.Machine, subresource st
 		return nil, err
 	}
 	vm, err := patched.Convert()
-	if err == nil {
-		c.Store.SetVMFromResponse(vm)
+	if err != nil {
+		return nil, err
 	}
-	return vm, err
+	c.Store.SetVMFromResponse(vm)
+	if c.OnPatch != nil {
+		c.OnPatch(m, vm)
+	}
+	return vm, nil
 }
 
 // PatchVM applies a patch. An empty patch makes no request.

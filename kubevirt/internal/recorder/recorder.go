@@ -44,11 +44,13 @@ var retries = wait.Backoff{Steps: 5, Duration: time.Second, Factor: 2}
 
 var errQueueFull = errors.New("the queue is full")
 
-// Event is an Event of type Normal about a VM.
+// Event is an Event about a VM.
 type Event struct {
 	Namespace, Name, UID string // of the VM
 	Reason, Message      string
 	At                   time.Time
+	// IsWarning selects the type Warning instead of Normal.
+	IsWarning bool
 	// Audit is set for an accepted change.
 	Audit *audit.Entry
 	// Console is set instead for a connection to a console.
@@ -180,11 +182,15 @@ func (q queued) object() *corev1.Event {
 	if q.Console != nil {
 		annotations = map[string]string{audit.ConsoleAnnotation: q.Console.String()}
 	}
+	eventType := corev1.EventTypeNormal
+	if q.IsWarning {
+		eventType = corev1.EventTypeWarning
+	}
 	apiVersion, kind := kubevirtv1.VirtualMachineGroupVersionKind.ToAPIVersionAndKind()
 	return &corev1.Event{
 		ObjectMeta:     metav1.ObjectMeta{Namespace: q.Namespace, Name: q.name(), Annotations: annotations},
 		InvolvedObject: corev1.ObjectReference{APIVersion: apiVersion, Kind: kind, Namespace: q.Namespace, Name: q.Name, UID: types.UID(q.UID)},
-		Type:           corev1.EventTypeNormal, Reason: q.Reason, Message: q.Message,
+		Type:           eventType, Reason: q.Reason, Message: q.Message,
 		Count: 1, FirstTimestamp: metav1.NewTime(q.At), LastTimestamp: metav1.NewTime(q.At),
 		Source: corev1.EventSource{Component: markers.Product}, ReportingController: markers.Product,
 	}

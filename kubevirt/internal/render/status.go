@@ -59,7 +59,7 @@ func statusOf(m *model.Machine, in Input) (redfish.PowerState, redfish.Status) {
 	add(powerCutConditions(m, in.Now)...)
 	add(bootConditions(m, in.Capabilities, in.Now)...)
 	for _, device := range model.MediaDevices {
-		add(sideEffects(m, device)...)
+		add(lastingConditions(m, device)...)
 	}
 	add(secureBootConditions(m)...)
 	add(lostStateConditions(m)...)

@@ -55,14 +55,12 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 	if medium.IsCopied() {
 		add(newCondition(redfish.HealthOK, "The medium came with the VM's spec, as from a clone or a backup.", time.Time{}))
 	}
-	for _, c := range sideEffects(m, device) {
+	for _, c := range lastingConditions(m, device) {
 		add(c)
 	}
-	if m.IsMissingFromTemplate(device) {
-		add(newCondition(redfish.HealthWarning, "The medium is not in the VM's spec, as after a restore or a GitOps sync. It returns at the next start through Redfish.", time.Time{}))
-		return s
+	if !m.IsMissingFromTemplate(device) {
+		add(guestCondition(m, device, now))
 	}
-	add(guestCondition(m, device, now))
 	return s
 }
 

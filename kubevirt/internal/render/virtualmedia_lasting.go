@@ -22,9 +22,9 @@ func blockedMigration(m *model.Machine, access model.ImageAccess) []risk.Risk {
 	return []risk.Risk{risk.New(risk.LiveMigrationBlocked, message, "Eject the ISO when the VM no longer needs it. "+sharedStorageRemedy)}
 }
 
-// sideEffects are what a device's image does to the VM for as long as it has it. Both the device and the system show them,
+// lastingConditions are about a device's image, and do not pass by themselves. Both the device and the system show them,
 // because most clients read only the system.
-func sideEffects(m *model.Machine, device redfish.MediaID) (list []redfish.Condition) {
+func lastingConditions(m *model.Machine, device redfish.MediaID) (list []redfish.Condition) {
 	subject := "The image of the device " + string(device)
 	if c := m.MigrationBlockedBy(device); c != nil && m.MayMigrateWithoutMedia() {
 		remedy := "Eject it. "
@@ -35,6 +35,10 @@ func sideEffects(m *model.Machine, device redfish.MediaID) (list []redfish.Condi
 			remedy = "Eject it, and restart the VM. "
 		}
 		list = append(list, newCondition(redfish.HealthWarning, subject+" prevents live migration. "+remedy+sharedStorageRemedy, c.Since))
+	}
+	if m.IsMissingFromTemplate(device) {
+		message := subject + " is not in the VM's spec, as after a restore or a GitOps sync. It returns at the next start through Redfish."
+		list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 	}
 	// KubeVirt keeps an overlay for each volume name (pkg/virt-launcher/virtwrap/storage/cbt.go).
 	if m.Medium(device).IsInserted() && m.VM.OptionalFields().TracksBlocks {
