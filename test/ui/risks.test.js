@@ -114,6 +114,7 @@ const table = {
       spec.domain.firmware = { bootloader: { efi: { secureBoot: false } } };
     }),
   },
+  // A disk of the fleet has no storage class, like a static volume.
   LiveMigrationBlocked: {
     action: 'boot',
     vms: one({}, (vm, spec) => {
@@ -126,7 +127,8 @@ const table = {
     vms: one({ running: true }),
     async prepare(name, image) {
       await running(name);
-      await bootInstaller(name, image.replace('agent.iso', 'slow.iso'));
+      const request = { Image: image.replace('agent.iso', 'slow.iso'), ResetType: 'ForceRestart' };
+      await server.redfish('POST', `${uri(name)}/Actions/Oem/KubeVirt.BootImage`, request);
     },
   },
   BootsOtherDevice: {
@@ -163,7 +165,7 @@ const staysOffAfterReboot = one({}, (vm, spec) => {
   spec.domain.rebootPolicy = 'Terminate';
 });
 fleet.push(...staysOffAfterReboot('warned-command'), ...one({})('warned-page'));
-const server = await startServer({ fleet, config: { datavolume: { access_mode: 'ReadWriteOnce' } } });
+const server = await startServer({ fleet });
 
 /** @param {string} name */
 const uri = (name) => `/redfish/v1/Systems/cp1.${name}-0`;

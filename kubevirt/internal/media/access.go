@@ -39,7 +39,8 @@ func (r *Reconciler) RefreshProfiles(ctx context.Context) error {
 
 // ImageAccess predicts the result of chooseModes from the cache.
 func (r *Reconciler) ImageAccess(m *model.Machine) model.ImageAccess {
-	if r.Store.SharedDiskClass(m) == "" {
+	diskClass, isShared := r.Store.SharedDiskClass(m)
+	if !isShared {
 		return model.ImageAccessLikeDisks
 	}
 	s := r.settingsFor(m)
@@ -48,6 +49,8 @@ func (r *Reconciler) ImageAccess(m *model.Machine) model.ImageAccess {
 		return model.ImageAccessLikeDisks
 	case s.AccessMode != "":
 		return model.ImageAccessNarrower
+	case diskClass == "": // keepMigratable leaves the modes to CDI
+		return model.ImageAccessUnknown
 	case s.StorageClass == "": // the image can go to the class of the disks
 		return model.ImageAccessLikeDisks
 	}

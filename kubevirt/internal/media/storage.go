@@ -58,7 +58,7 @@ func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage 
 // keepMigratable makes the volume ReadWriteMany if all the VM's disks are. If no class is configured and the default one
 // has no such volumes, it takes the class of the VM's disks.
 func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec, classes []storagev1.StorageClass) error {
-	diskClass := r.Store.SharedDiskClass(m)
+	diskClass, _ := r.Store.SharedDiskClass(m)
 	if diskClass == "" {
 		return nil
 	}

@@ -15,7 +15,7 @@ const (
 	// ImageAccessLikeDisks also stands for a VM whose own PVCs are not all ReadWriteMany.
 	ImageAccessLikeDisks ImageAccess = iota
 	ImageAccessNarrower
-	// ImageAccessUnknown means that the StorageProfile, which decides, has not been read.
+	// ImageAccessUnknown means that a StorageProfile decides, and the service does not know how.
 	ImageAccessUnknown
 )
 

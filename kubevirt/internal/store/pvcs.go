@@ -104,16 +104,18 @@ func (s *Store) trackStatePVC(k model.Key, pvc *model.PVC) {
 	s.update(vm, func(*model.Machine) {})
 }
 
-// SharedDiskClass returns the storage class of the VM's first PVC if all its PVCs are ReadWriteMany, else "".
-func (s *Store) SharedDiskClass(m *model.Machine) (class string) {
+// SharedDiskClass returns the storage class of the VM's first PVC if it has PVCs and all are ReadWriteMany. A static volume
+// may have no class.
+func (s *Store) SharedDiskClass(m *model.Machine) (class string, isShared bool) {
 	for _, name := range slices.Backward(m.VM.Template.UserPVCs()) {
 		_, pvc := s.Volume(m.Sibling(name))
 		if !pvc.ReadWriteMany {
-			return ""
+			return "", false
 		}
 		class = pvc.Class
+		isShared = true
 	}
-	return class
+	return class, isShared
 }
 
 // NodeOf returns the node for which a ReadWriteOnce PVC was provisioned, or "". Its volume may be local to that node.
