@@ -10,17 +10,6 @@ const (
 	bareMetalHostKind  = "BareMetalHost"
 )
 
-// isLeftOut reports whether the host is a used VM that a pool's provider must not get. If it is registered already,
-// externallyProvisioned would take it out of the pool. If it is not, the provider would never choose it.
-func (s *snippet) isLeftOut(h *host) bool {
-	return s.For("capm3", "hosted") && h.Used && h.written == nil
-}
-
-// newHosts returns the hosts that get a BareMetalHost in this run.
-func (s *snippet) newHosts() []*host {
-	return slices.DeleteFunc(slices.Clone(s.Hosts), func(h *host) bool { return h.written != nil || s.isLeftOut(h) })
-}
-
 func (s *snippet) bareMetalHostDocuments() []document {
 	hosts := s.newHosts()
 	return slices.Concat([]document{s.bareMetalHostHeader()}, s.bmcSecrets(hosts), s.hostDocuments(hosts))

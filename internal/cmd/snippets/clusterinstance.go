@@ -15,7 +15,7 @@ func (s *snippet) ztpDocuments() []document {
 	if !s.NewCluster() {
 		header = append(header, "Add these to spec.nodes of the ClusterInstance, and apply the Secrets.")
 		nodes := document{header: header, body: map[string][]clusterNode{"nodes": s.clusterNodes()}}
-		return append([]document{nodes}, s.bmcSecrets(s.Hosts)...)
+		return append([]document{nodes}, s.bmcSecrets(s.newHosts())...)
 	}
 	documents := []document{{file: clusterInstancePath, header: header, body: s.clusterInstance()}}
 	if device := s.EtcdDevice(); device != "" {
@@ -133,7 +133,7 @@ type clusterNode struct {
 }
 
 func (s *snippet) clusterNodes() (nodes []clusterNode) {
-	for _, h := range s.Hosts {
+	for _, h := range s.newHosts() {
 		node := clusterNode{
 			HostName:              quoted(h.Name),
 			Role:                  h.Role,

@@ -42,8 +42,10 @@ The first argument names the installer that will read the output:
   capm3          Cluster API's Metal3 provider, as with Kamaji or k0smotron
   hosted         HyperShift's Agent provider
 
-For capm3 and hosted, the command leaves out VMs whose disks may contain data.
-You can therefore run it again to add new workers to a pool.`
+Without --reinstall, the command hands no VM to an installer that would
+overwrite disks that may contain data. With ipi and ztp, it fails if a whole
+cluster has such a VM. Where it prints entries to add, and with capm3 and
+hosted, it leaves the VM out, so you can run it again to add new workers.`
 
 // NewCommand returns the command snippets.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {

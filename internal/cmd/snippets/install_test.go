@@ -122,9 +122,7 @@ func TestMetal3CannotEraseAMemberThatMayHoldACluster(t *testing.T) {
 			d := newFixture(t)
 			change(d)
 			for _, kind := range []Kind{"ipi", "ztp"} {
-				var warnings string
-				d.snippet(t, Options{Kind: kind, Warn: func(text string) { warnings += text }})
-				require.Regexp(t, `overwrite the disks of prod-1, which may contain data \((the VM has been started|the controller has no record)`, warnings)
+				require.Regexp(t, `may contain data: prod-1 \((the VM has been started|the controller has no record)`, d.refusal(t, Options{Kind: kind}).Error())
 			}
 			for _, kind := range []Kind{"capm3", "hosted"} {
 				out := d.snippet(t, Options{Kind: kind})

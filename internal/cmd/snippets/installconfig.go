@@ -6,7 +6,7 @@ const installConfigPath = "install-config.yaml"
 
 func (s *snippet) ipiDocuments() []document {
 	if !s.NewCluster() {
-		header := fmt.Sprintf("Add these to platform.baremetal in install-config.yaml, and raise the replicas of compute by %d.", len(s.Hosts))
+		header := fmt.Sprintf("Add these to platform.baremetal in install-config.yaml, and raise the replicas of compute by %d.", len(s.newHosts()))
 		return []document{{header: []string{header}, body: s.platformHosts()}}
 	}
 	header := []string{
@@ -131,7 +131,7 @@ func (s *snippet) platformHosts() (p platformHosts) {
 		p.BMCVerifyCA = s.caBundle()
 		p.CANote = "OpenShift 4.21 or later"
 	}
-	for _, h := range s.Hosts {
+	for _, h := range s.newHosts() {
 		p.Hosts = append(p.Hosts, platformHost{
 			Name:          quoted(h.Name),
 			Role:          h.Role,

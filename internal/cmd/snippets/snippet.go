@@ -78,6 +78,9 @@ func (p *ControlPlane) newSnippet(o Options) (s *snippet, err error) {
 
 // write prints the installer's YAML, including passwords. It writes nothing unless it can encode all of it.
 func (s *snippet) write(out io.Writer) error {
+	if !s.PrintsBareMetalHosts() && len(s.newHosts()) == 0 { // an empty list of entries could replace the cluster's
+		return nil
+	}
 	text, err := encodeDocuments(s.documents())
 	if err != nil {
 		return err
@@ -114,7 +117,7 @@ func (s *snippet) addHost(m *machine) error {
 	return err
 }
 
-// check refuses what the installer would reject.
+// check refuses what the installer would reject, and what would make it destroy data.
 func (s *snippet) check() error {
 	hasClusterInputs := s.PullSecret != "" || s.SSHKey != "" || s.ImageSet != ""
 	switch {
@@ -129,7 +132,7 @@ func (s *snippet) check() error {
 	case s.For("abi", "ipi") && slices.ContainsFunc(s.Hosts[len(s.Members):], func(h *host) bool { return h.Architecture != s.WorkerArchitecture() }):
 		return errors.New("the workers have different architectures; select those of one")
 	}
-	return nil
+	return s.checkUsedHosts()
 }
 
 func (s *snippet) documents() []document {

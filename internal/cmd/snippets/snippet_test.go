@@ -69,7 +69,7 @@ func TestSnippetsOfASingleInstalledMemberWithAllOptions(t *testing.T) {
 	d.Plane.Status.Members[0].Installed, d.Plane.Status.Members[0].Addresses = true, []string{"192.0.2.10"}
 	d.BMC = "https://[2001:db8::1]:8443"
 	for _, kind := range []Kind{"abi", "ztp", "baremetalhost", "hosted"} {
-		options := Options{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true, Reinstall: kind == "hosted"}
+		options := Options{Kind: kind, TargetNamespace: "hosts", InfraEnv: "pool", Insecure: true, Reinstall: kind == "ztp" || kind == "hosted"}
 		requireGolden(t, kind+"-single", d.snippet(t, options))
 	}
 }

@@ -2,13 +2,10 @@ package snippets
 
 import (
 	"crypto/x509"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -29,7 +26,7 @@ func (s *snippet) warn() {
 }
 
 func (s *snippet) installationWarnings() []string {
-	warnings := slices.Concat(s.leftOutWarnings(), s.usedWarnings(), s.hostWarnings(s.writtenProblem))
+	warnings := slices.Concat(s.leftOutWarnings(), s.provisionedWarnings(), s.hostWarnings(s.writtenProblem))
 	warnings = append(warnings, s.etcdWarning(), s.namespaceWarning())
 	if s.HasBMC() {
 		warnings = append(warnings, s.addressWarning(), s.certificateWarning())
@@ -53,40 +50,6 @@ func (s *snippet) hostWarnings(problemOf func(*host) string) (warnings []string)
 	}
 	for _, problem := range problems.Keys() {
 		warnings = append(warnings, text.Join(problems.Names(problem), ", ", 10)+": "+problem)
-	}
-	slices.Sort(warnings)
-	return warnings
-}
-
-// leftOutWarnings returns a command for each host, so that a consent to erase one VM covers no other.
-func (s *snippet) leftOutWarnings() (warnings []string) {
-	const format = "left out %[1]s, because its disks may contain data (%[2]s). If it is registered already, keep its BareMetalHost. " +
-		"To register it and let Metal3 erase its disks, use: %[3]s --member %[1]s --reinstall"
-	for _, h := range s.Hosts {
-		if s.isLeftOut(h) {
-			warnings = append(warnings, fmt.Sprintf(format, h.Name, h.DataReason, s.Command))
-		}
-	}
-	return warnings
-}
-
-// usedWarnings returns one warning for each reason. It names every printed host, however many there are.
-func (s *snippet) usedWarnings() (warnings []string) {
-	if s.For("abi") {
-		return nil
-	}
-	format := "printed as externallyProvisioned, because their disks may contain data: %s (%s); use --reinstall to let Metal3 overwrite them"
-	if s.For("ipi", "ztp") {
-		format = "the installer will overwrite the disks of %s, which may contain data (%s); select others with --member"
-	}
-	var used text.Grouped[record.DataReason]
-	for _, h := range s.newHosts() {
-		if h.Used {
-			used.Add(h.Name, h.DataReason)
-		}
-	}
-	for _, reason := range used.Keys() {
-		warnings = append(warnings, fmt.Sprintf(format, strings.Join(used.Names(reason), ", "), reason))
 	}
 	slices.Sort(warnings)
 	return warnings
