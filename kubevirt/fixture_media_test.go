@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -62,7 +63,7 @@ func serveISO(w http.ResponseWriter, r *http.Request) {
 func (s *imageServer) handleDownload(path string, download http.HandlerFunc) {
 	s.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodHead || r.Header.Get("Range") != "" {
-			w.Header().Set("Content-Length", "40960")
+			w.Header().Set("Content-Length", strconv.Itoa(len(isoContent)))
 			return
 		}
 		download(w, r)

@@ -48,6 +48,9 @@ func open(ctx context.Context, client *http.Client, s Source) (*Image, error) {
 	}
 	image := &Image{Size: response.ContentLength, reader: bufio.NewReaderSize(response.Body, sniffLength), body: response.Body}
 	err = checkStatus(response.StatusCode)
+	if isPart(response) {
+		err = unusable("The source sent only a part of the image, although all of it was requested.")
+	}
 	if err == nil {
 		prefix, _ := image.reader.Peek(sniffLength) // the next Read reports any error
 		err = checkRaw(prefix)
@@ -57,6 +60,16 @@ func open(ctx context.Context, client *http.Client, s Source) (*Image, error) {
 		return nil, err
 	}
 	return image, nil
+}
+
+// isPart reports whether a response to a request without a range has less than the whole image.
+func isPart(response *http.Response) bool {
+	if response.StatusCode != http.StatusPartialContent {
+		return false
+	}
+	contentRange := response.Header.Get("Content-Range")
+	total := parseTotalSize(contentRange)
+	return total > 0 && contentRange != fmt.Sprintf("bytes 0-%d/%d", total-1, total)
 }
 
 // checkStatus returns nil if the status announces an image. The server parses its messages from importer pods.

@@ -58,7 +58,7 @@ func Inspect(r io.ReaderAt, size int64) (Image, error) {
 	if !hasVolumeDescriptor(head) {
 		return inspectOtherFormat(head)
 	}
-	if err := checkComplete(head, size); err != nil {
+	if err := CheckComplete(head, size); err != nil {
 		return Image{}, err
 	}
 	image := inspectBootEntries(r, readDescriptors(head))
@@ -104,8 +104,12 @@ func hasVolumeDescriptor(head []byte) bool {
 	return id == isoIdentifier || id == udfBeginning
 }
 
-// checkComplete finds a download that was interrupted.
-func checkComplete(head []byte, size int64) error {
+// CheckComplete returns a [Defect] if an ISO is shorter than it declares, as after an interrupted download. head is its
+// first [HeadSize] bytes, and size is as for [Inspect]. Images of other formats pass.
+func CheckComplete(head []byte, size int64) error {
+	if !hasVolumeDescriptor(head) {
+		return nil
+	}
 	const again = "Download or create it again."
 	primary := head[firstDescriptor*sectorSize:]
 	if len(primary) < sectorSize {

@@ -4,7 +4,7 @@
 // The pod reads its job from the environment and enforces the server's source policy, also on redirects. It reports a
 // failure in its termination message. Neither that nor the log contains credentials or a URL's query.
 //
-// It imports only the standard library and imagesource.
+// It imports only the standard library, imagesource and iso.
 //
 // Read first: [Job], [Run], [ExitCode].
 package importer

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 )
 
 // Options configures Run.
@@ -77,35 +78,47 @@ func copyImage(ctx context.Context, j *Job, o *Options, onProgress func()) error
 	if image.Size > j.Limit {
 		return errTooLarge
 	}
+	if image.Size > 0 {
+		if err := j.checkSize(image.Size); err != nil {
+			return err
+		}
+	}
 	target, err := o.Target()
 	if err != nil {
 		return fmt.Errorf("failed to open the volume: %w", err)
 	}
 	w := &progressWriter{target: target, size: image.Size, limit: j.Limit, onProgress: onProgress, log: o.Logger, lastLog: time.Now()}
-	_, err = io.CopyBuffer(w, image, make([]byte, bufferSize))
-	if err == nil {
-		err = context.Cause(ctx) // cancellation can look like a clean end of the response
-	}
-	if closeErr := target.Close(); err == nil && closeErr != nil {
-		err = fmt.Errorf("failed to write to the volume: %w", closeErr)
-	}
-	switch {
-	case errors.Is(err, syscall.ENOSPC):
-		return errTooLarge
-	case err != nil:
+	if err := writeAll(ctx, w, image); err != nil {
 		return err
-	case w.written == 0:
-		return &imagesource.Unusable{Reason: "The source returned an empty image."}
+	}
+	if err := j.checkComplete(w.head, w.written); err != nil {
+		return err
 	}
 	o.Logger.Info("imported", "bytes", w.written)
 	return nil
 }
 
+// writeAll copies the image, and closes the target.
+func writeAll(ctx context.Context, w *progressWriter, image io.Reader) error {
+	_, err := io.CopyBuffer(w, image, make([]byte, bufferSize))
+	if err == nil {
+		err = context.Cause(ctx) // cancellation can look like a clean end of the response
+	}
+	if closeErr := w.target.Close(); err == nil && closeErr != nil {
+		err = fmt.Errorf("failed to write to the volume: %w", closeErr)
+	}
+	if errors.Is(err, syscall.ENOSPC) {
+		return errTooLarge
+	}
+	return err
+}
+
 var errTooLarge = &imagesource.Unusable{Reason: "The image does not fit into its volume."}
 
-// progressWriter enforces the size limit and logs progress.
+// progressWriter enforces the size limit, keeps the start of the image and logs progress.
 type progressWriter struct {
-	target               io.Writer
+	target               io.WriteCloser
+	head                 []byte
 	written, size, limit int64 // size is -1 when unknown
 	onProgress           func()
 	log                  *slog.Logger
@@ -119,6 +132,7 @@ func (w *progressWriter) Write(b []byte) (int, error) {
 		return 0, errTooLarge
 	}
 	n, err := w.target.Write(b)
+	w.head = append(w.head, b[:min(n, iso.HeadSize-len(w.head))]...)
 	w.written += int64(n)
 	if now := time.Now(); now.Sub(w.lastLog) >= progressInterval {
 		w.lastLog = now

@@ -19,6 +19,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
+	testiso "github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
 var content = strings.Repeat("an image ", 100<<10)
@@ -27,10 +29,10 @@ var content = strings.Repeat("an image ", 100<<10)
 func startSource(t *testing.T) *httptest.Server {
 	t.Helper()
 	mux := http.NewServeMux()
-	iso := func(w http.ResponseWriter, r *http.Request) {
+	serve := func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "a.iso", time.Time{}, strings.NewReader(content))
 	}
-	mux.HandleFunc("/a.iso", iso)
+	mux.HandleFunc("/a.iso", serve)
 	mux.HandleFunc("/chunked.iso", func(w http.ResponseWriter, _ *http.Request) {
 		w.(http.Flusher).Flush()
 		_, _ = io.WriteString(w, content)
@@ -40,7 +42,7 @@ func startSource(t *testing.T) *httptest.Server {
 			w.WriteHeader(http.StatusUnauthorized)
 			return
 		}
-		iso(w, r)
+		serve(w, r)
 	})
 	mux.HandleFunc("/short.iso", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Length", "4096")
@@ -52,6 +54,15 @@ func startSource(t *testing.T) *httptest.Server {
 		<-r.Context().Done()
 	})
 	mux.HandleFunc("/packed.iso", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "\x1f\x8b"+content) })
+	mux.HandleFunc("/part.iso", func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Set("Range", "bytes=0-999")
+		serve(w, r)
+	})
+	mux.HandleFunc("/range.iso", func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Set("Range", "bytes=0-")
+		serve(w, r)
+	})
+	mux.HandleFunc("/cut.iso", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(testiso.Disc(testiso.UEFI)[:100000]) })
 	mux.HandleFunc("/empty.iso", func(http.ResponseWriter, *http.Request) {})
 	mux.Handle("/moved.iso", http.RedirectHandler("/a.iso", http.StatusFound))
 	mux.HandleFunc("/denied.iso", func(w http.ResponseWriter, r *http.Request) {
@@ -65,6 +76,7 @@ func startSource(t *testing.T) *httptest.Server {
 
 func TestRunCopiesImageOrClassifiesFailure(t *testing.T) {
 	source, loopback := startSource(t), imagesource.Policy{Loopback: true}
+	size := int64(len(content))
 	for name, tc := range map[string]struct {
 		job    Job
 		reason string
@@ -76,6 +88,17 @@ func TestRunCopiesImageOrClassifiesFailure(t *testing.T) {
 		"redirected":              {job: Job{URL: "/moved.iso", Sources: loopback}},
 		"credentials":             {job: Job{URL: "/secret.iso", Sources: loopback, UserName: "me", Password: "s3cret"}},
 		"exactly at the limit":    {job: Job{URL: "/chunked.iso", Sources: loopback, Limit: int64(len(content))}},
+		"as measured":             {job: Job{URL: "/a.iso", Sources: loopback, Size: size}},
+		"as measured, no length":  {job: Job{URL: "/chunked.iso", Sources: loopback, Size: size}},
+		"whole image as a range":  {job: Job{URL: "/range.iso", Sources: loopback}},
+		"shorter":                 {Job{URL: "/a.iso", Sources: loopback, Size: size + 1}, "has changed", ExitDefinite, 0},
+		"shorter, no length":      {Job{URL: "/chunked.iso", Sources: loopback, Size: size + 1}, "has changed", ExitDefinite, 0},
+		"longer":                  {Job{URL: "/a.iso", Sources: loopback, Size: size - 1}, "has changed", ExitDefinite, 0},
+		"longer, no length":       {Job{URL: "/chunked.iso", Sources: loopback, Size: size - 1}, "has changed", ExitDefinite, 0},
+		"unrequested part":        {Job{URL: "/part.iso", Sources: loopback}, "only a part", ExitDefinite, 0},
+		"unmeasured fragment":     {Job{URL: "/cut.iso", Sources: loopback}, "100000 of its 262144 bytes", ExitDefinite, 0},
+		"measured fragment":       {Job{URL: "/cut.iso", Sources: loopback, Size: 100000}, "100000 of its 262144 bytes", ExitDefinite, 0},
+		"no ISO, but must boot":   {Job{URL: "/a.iso", Sources: loopback, MustBoot: true}, "not an ISO image", ExitDefinite, 0},
 		"wrong credentials":       {Job{URL: "/secret.iso", Sources: loopback, UserName: "me", Password: "s3cret?"}, "got 401", ExitFailure, 0},
 		"missing":                 {Job{URL: "/no.iso?token=s3cret", Sources: loopback}, "got 404", ExitDefinite, 0},
 		"too large":               {Job{URL: "/a.iso", Sources: loopback, Limit: 1000}, "does not fit", ExitDefinite, 0},
@@ -140,7 +163,7 @@ func TestCanceledImportFails(t *testing.T) {
 }
 
 func TestJobRoundTripsThroughEnvironment(t *testing.T) {
-	job := Job{URL: "https://img.example.test/a.iso?token=x", UserName: "me", Password: "s3cret", Limit: 4096, Sources: imagesource.Policy{
+	job := Job{URL: "https://img.example.test/a.iso?token=x", UserName: "me", Password: "s3cret", Limit: 4096, Size: 2048, MustBoot: true, Sources: imagesource.Policy{
 		Schemes: []string{"https"}, Hosts: []string{"*.example.test"}, Networks: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}, Loopback: true,
 	}}
 	variables, err := job.Environment()
@@ -157,5 +180,19 @@ func TestJobRoundTripsThroughEnvironment(t *testing.T) {
 		delete(incomplete, name)
 		_, err := FromEnvironment(func(name string) (string, bool) { value, set := incomplete[name]; return value, set })
 		require.ErrorContains(t, err, name)
+	}
+}
+
+func TestJobOfAServerThatSendsNoSizeIsValid(t *testing.T) {
+	variables := map[string]string{"IMPORT_URL": "https://img.example.test/a.iso", "IMPORT_SOURCES": "{}", "IMPORT_LIMIT": "4096"}
+	job, err := FromEnvironment(func(name string) (string, bool) { value, set := variables[name]; return value, set })
+	require.NoError(t, err)
+	require.Equal(t, &Job{URL: "https://img.example.test/a.iso", Limit: 4096}, job)
+}
+
+func TestCompleteISOMayBeLongerThanItDeclares(t *testing.T) {
+	disc := testiso.Disc(testiso.UEFI)
+	for _, size := range []int{len(disc), len(disc) + 1<<20} {
+		require.NoError(t, (&Job{MustBoot: true}).checkComplete(disc[:iso.HeadSize], int64(size)))
 	}
 }

@@ -54,6 +54,8 @@ const (
 	Medium = Prefix + "medium"
 	// Source is the fingerprint of the image at its source.
 	Source = Prefix + "source"
+	// SourceSize is the image's size in bytes at its source. Only a PVC of the built-in importer has it, and only if it is known.
+	SourceSize = Prefix + "source-size"
 	// Shared replaces Medium on a shared DataVolume and lists the VMs and insertions that use it.
 	Shared = Prefix + "shared"
 )

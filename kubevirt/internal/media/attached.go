@@ -108,5 +108,8 @@ func (r *Reconciler) reinserted(m *model.Machine, device redfish.MediaID) *model
 	next := *m.Medium(device).AsExclusive()
 	next.ID, next.Insertion, next.State = r.NewID(), m.NextInsertion(device), model.MediaImporting
 	next.Since, next.Ended, next.Deferred = r.Now().UTC(), time.Time{}, time.Time{}
+	if next.Unverified && model.IsHTTPS(next.Image) { // the built-in importer insists on the size, which may have changed since
+		next.Size = 0
+	}
 	return &next
 }

@@ -45,7 +45,7 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 			return nil, err
 		}
 		if isVerificationForced(desired, dryRun) {
-			return r.createPVC(ctx, desired)
+			return r.createPVC(ctx, desired, size)
 		}
 	}
 	created, err := r.postDataVolume(ctx, desired)

@@ -105,7 +105,7 @@ func TestChassisOverrideMediaOptions(t *testing.T) {
 	require.Equal(t, "first", *dv.Spec.Storage.StorageClassName)
 	require.Equal(t, "global", dv.Spec.Source.HTTP.CertConfigMap)
 	require.Equal(t, "2Gi", dv.Spec.Storage.Resources.Requests.Storage().String())
-	pod, err := r.settingsFor(m).importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{})
+	pod, err := r.settingsFor(m).importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{}, false)
 	require.NoError(t, err)
 	for _, annotations := range []map[string]string{dv.Annotations, pod.Annotations} {
 		require.Equal(t, "provisioning", annotations["k8s.v1.cni.cncf.io/networks"])

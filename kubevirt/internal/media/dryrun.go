@@ -92,7 +92,7 @@ func (in *insertion) dryRunImporter(ctx context.Context, medium *model.Medium, d
 	if err := in.r.resolveImage(ctx, &in.settings.Importer); err != nil {
 		return err
 	}
-	pod, err := in.settings.importerPod(pvc.MediaVolume, medium, &placement{})
+	pod, err := in.settings.importerPod(pvc.MediaVolume, medium, &placement{}, false)
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -27,8 +29,12 @@ var (
 	errPodsNotSynced = errors.New("the importer pods of the namespace have not been listed yet")
 )
 
-// createPVC creates the built-in importer's PVC in place of a DataVolume.
-func (r *Reconciler) createPVC(ctx context.Context, dv *cdiv1beta1.DataVolume) (*model.Volume, error) {
+// createPVC creates the built-in importer's PVC in place of a DataVolume. The PVC keeps the measured size for the
+// importer, because the medium lacks one that was measured after the request.
+func (r *Reconciler) createPVC(ctx context.Context, dv *cdiv1beta1.DataVolume, sourceSize int64) (*model.Volume, error) {
+	if sourceSize > 0 {
+		metav1.SetMetaDataAnnotation(&dv.ObjectMeta, markers.SourceSize, strconv.FormatInt(sourceSize, 10))
+	}
 	pvc, err := r.postPVC(ctx, dv)
 	if err != nil {
 		return nil, err
@@ -118,7 +124,7 @@ func (r *Reconciler) startImporter(ctx context.Context, m *model.Machine, device
 	if err != nil || where == nil {
 		return err
 	}
-	pod, err := s.importerPod(v, medium, where)
+	pod, err := s.importerPod(v, medium, where, m.IsStaged() || medium.HTTPBoot)
 	if err != nil {
 		return err
 	}

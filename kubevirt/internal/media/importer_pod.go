@@ -47,8 +47,8 @@ const (
 const qemuUID = 107
 
 // importerPod returns the pod that writes the image to a PVC. It has no service account token and no privileges.
-func (s *Settings) importerPod(v *model.Volume, medium *model.Medium, where *placement) (*corev1.Pod, error) {
-	job := importer.Job{URL: medium.Image, Sources: s.Sources.Policy, Limit: s.imageSizeLimit(v)}
+func (s *Settings) importerPod(v *model.Volume, medium *model.Medium, where *placement, mustBoot bool) (*corev1.Pod, error) {
+	job := importer.Job{URL: medium.Image, Sources: s.Sources.Policy, Limit: s.imageSizeLimit(v), Size: v.SourceSize, MustBoot: mustBoot}
 	variables, err := job.Environment()
 	if err != nil {
 		return nil, err

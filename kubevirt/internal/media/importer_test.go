@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // The pod shares nodes with other tenants, so it has access to nothing but its own volume.
@@ -26,7 +27,7 @@ func TestImporterPodIsRestricted(t *testing.T) {
 		OwnerUID: "vm-1", Bytes: 110 << 20,
 	}
 	vmPlacement := &placement{NodeSelector: map[string]string{"zone": "a"}, pvcs: []string{"root"}}
-	pod, err := r.Settings().importerPod(v, &model.Medium{Image: "https://img.example.test/a.iso", UserName: "me"}, vmPlacement)
+	pod, err := r.Settings().importerPod(v, &model.Medium{Image: "https://img.example.test/a.iso", UserName: "me"}, vmPlacement, false)
 	require.NoError(t, err)
 	spec, c := &pod.Spec, &pod.Spec.Containers[0]
 	require.True(t, *spec.SecurityContext.RunAsNonRoot)
@@ -56,7 +57,7 @@ func TestImporterPodIsRestricted(t *testing.T) {
 	require.Equal(t, "http://proxy.example.test", values["HTTPS_PROXY"])
 	require.Equal(t, "104857600", values[importer.EnvLimit], "file system overhead is subtracted")
 	v.Block = true
-	pod, err = r.Settings().importerPod(v, &model.Medium{Image: "https://img.example.test/a.iso"}, vmPlacement)
+	pod, err = r.Settings().importerPod(v, &model.Medium{Image: "https://img.example.test/a.iso"}, vmPlacement, false)
 	require.NoError(t, err)
 	require.Equal(t, []corev1.VolumeDevice{{Name: "image", DevicePath: "/dev/import"}}, pod.Spec.Containers[0].VolumeDevices)
 	require.Equal(t, "/dev/import", pod.Spec.Containers[0].Args[2])
@@ -65,7 +66,7 @@ func TestImporterPodIsRestricted(t *testing.T) {
 
 func TestImporterPodOptsOutOfSidecars(t *testing.T) {
 	settings := Settings{Options: Options{Network: "images"}}
-	pod, err := settings.importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{})
+	pod, err := settings.importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{}, false)
 	require.NoError(t, err)
 	require.Equal(t, "false", pod.Labels["sidecar.istio.io/inject"])
 	require.Equal(t, map[string]string{
@@ -82,8 +83,15 @@ func TestImporterFallsBackToTheUserThatOpenShiftAssigns(t *testing.T) {
 		return http.StatusCreated, `{"metadata":{"name":"x","namespace":"cp1","resourceVersion":"1"}}`
 	})
 	r := newTestReconciler(t, server.URL, nil)
-	pod, err := r.Settings().importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{})
+	pod, err := r.Settings().importerPod(modeltest.Volume("pvc-only"), modeltest.Medium("importing"), &placement{}, false)
 	require.NoError(t, err)
 	require.NoError(t, r.createImporter(t.Context(), pod))
 	require.Len(t, r.Store.PodKeys("cp1"), 1)
+}
+
+func TestImageForTheBuiltInImporterIsMeasuredAgainWhenItIsReinserted(t *testing.T) {
+	m := modeltest.MediaMachine("off").WithMedium(redfish.MediaCd, &model.Medium{Image: "https://img.example.test/a.iso", Unverified: true, Size: 4096})
+	r := newTestReconciler(t, "http://127.0.0.1:0", m)
+	r.NewID = func() string { return "next" }
+	require.Zero(t, r.reinserted(m, redfish.MediaCd).Size)
 }

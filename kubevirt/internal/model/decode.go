@@ -168,6 +168,7 @@ func (w *WirePVC) Convert() (*PVC, error) {
 	}.Origin()
 	if volume := w.Metadata.volume(id); volume.OwnerUID != "" { // a DataVolume's PVC is not owned by the VM
 		volume.BuiltIn, volume.Bytes, volume.Block = true, size, r.Block
+		volume.SourceSize = w.Metadata.sourceSize()
 		r.MediaVolume = volume
 	}
 	return r, nil

@@ -39,6 +39,8 @@ type Volume struct {
 	Bytes   int64
 	Block   bool
 	Pod     *Pod
+	// SourceSize is what the server has measured for this import, in bytes, or 0.
+	SourceSize int64
 }
 
 func (v *Volume) DeepCopyObject() runtime.Object { return v }
@@ -180,6 +182,12 @@ func (w *wireVolumeMeta) volume(id Meta) *Volume {
 		v.OwnerUID = "" // shared, or not created by this service
 	}
 	return v
+}
+
+// sourceSize returns 0 if the annotation is absent or invalid.
+func (w *wireVolumeMeta) sourceSize() int64 {
+	size, _ := strconv.ParseInt(w.VolumeAnnotations[markers.SourceSize], 10, 64)
+	return max(size, 0)
 }
 
 type WireDataVolume struct {
