@@ -31,6 +31,12 @@ func (p *Platform) CheckKubeVirt() Report {
 	return append(checkRelease("KubeVirt", p.facts.cluster.kubeVirt.Status.ObservedKubeVirtVersion, 7), p.facts.checkKubeVirt()...)
 }
 
+// LacksRebootPolicy reports whether KubeVirt is known not to end a VMI at its guest's reboot.
+func (p *Platform) LacksRebootPolicy() bool {
+	isDeployed := p.facts.cluster.kubeVirt.Status.ObservedKubeVirtVersion != ""
+	return isDeployed && !p.facts.capabilities().RebootPolicy
+}
+
 // CheckCDI checks that a supported version of CDI is deployed.
 func (p *Platform) CheckCDI() Report {
 	if r := p.facts.reportUnread(kindCDIs); r != nil {

@@ -57,13 +57,15 @@ func TestLabGuidesMigrateALegacyInstallation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := newOperatorDesk(t)
 			t.Cleanup(func() {
-				kubectl(t, "delete", "clusterrole,clusterrolebinding", "kubevirt-redfish-watch", "--ignore-not-found")
+				kubectl(t, "delete", "clusterrole,clusterrolebinding", "kubevirt-redfish-watch", "kubevirt-redfish-logs", "--ignore-not-found")
 			})
 			o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
-			mayWatch := func() {
-				o.run(t, "kubectl auth can-i watch datavolumes.cdi.kubevirt.io -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish")
+			hasPermissions := func() {
+				for _, permission := range []string{"watch datavolumes.cdi.kubevirt.io", "list pods", "get pods --subresource=log"} {
+					o.run(t, "kubectl auth can-i "+permission+" -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish")
+				}
 			}
-			o.follow(t, tutorial.Guide{Path: "guides/migrate.md", Replace: install(o, t, objects), Before: map[string]func(){"grep -q": mayWatch}})
+			o.follow(t, tutorial.Guide{Path: "guides/migrate.md", Replace: install(o, t, objects), Before: map[string]func(){"grep -q": hasPermissions}})
 			o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, markers.Product)+"/redfish/v1/Systems/cp1.vm-1")
 		})
 	}

@@ -128,6 +128,32 @@ func TestLegacyInstallationOnlyWarnsOfPermissionsWithFallbacks(t *testing.T) {
 	require.Equal(t, []preflight.Check{"server-rbac"}, checksOf(found))
 }
 
+func TestPermissionToReadTheSerialLogIsRequiredOnlyWithoutRebootPolicy(t *testing.T) {
+	const (
+		allButPods = "{apiGroups: [kubevirt.io, subresources.kubevirt.io, cdi.kubevirt.io], resources: ['*'], verbs: ['*']}, " +
+			"{apiGroups: ['', events.k8s.io], resources: [secrets, configmaps, events, persistentvolumeclaims], verbs: ['*']}"
+		gateOn = "spec: {configuration: {developerConfiguration: {featureGates: [RebootPolicy]}}}"
+	)
+	for missing, granted := range map[string]string{"pods/log": "pods", "pods": "pods/log"} {
+		role := objects{"ClusterRole /kubevirt-redfish-role": "rules: [" + allButPods + ", {apiGroups: [''], resources: [" + granted + "], verbs: ['*']}]"}
+		for kubeVirt, want := range map[string]preflight.Status{
+			"{status: {observedKubeVirtVersion: v1.7.0}}":                 failed,
+			"{status: {observedKubeVirtVersion: v1.8.0}}":                 failed,
+			"{status: {observedKubeVirtVersion: v1.8.0}, " + gateOn + "}": warning,
+			"{status: {observedKubeVirtVersion: v1.9.0}}":                 warning,
+		} {
+			t.Run(missing+" "+kubeVirt, func(t *testing.T) {
+				all := newCluster(role, noImporter, objects{kubeVirtKey: kubeVirt}).run(t)
+				found := slices.DeleteFunc(all, func(r result) bool { return r.Check != "server-rbac" })
+				require.Len(t, found, 1)
+				require.Equal(t, want, found[0].Status, found)
+				require.Equal(t, want == failed, strings.Contains(found[0].Reason, "an installer on a used disk runs again"))
+				require.Regexp(t, `^kubectl patch clusterrole kubevirt-redfish-role .*"`+missing+`"`, found[0].Fix)
+			})
+		}
+	}
+}
+
 // fault is a change that must cause one problem. says matches its reason and fix.
 type fault struct {
 	changes objects

@@ -26,6 +26,8 @@ type grant struct {
 	required func(permission.Permission) bool
 	// only, if set, selects the permissions to check.
 	only func(permission.Permission) bool
+	// needsLog is true if only the serial console log shows an installer's reboot. Reading it is then required too.
+	needsLog bool
 }
 
 const clusterRole, role = "ClusterRole", "Role"
@@ -50,6 +52,11 @@ func requiredOnVMs(p permission.Permission) bool {
 	return p.Resource == "virtualmachines" || p.Resource == "virtualmachineinstances" || p.Resource == "datavolumes" && p.Verb != "patch" && p.Verb != "delete"
 }
 
+// readsLog is true for the permissions with which the server finds and reads a VM's serial console log.
+func readsLog(p permission.Permission) bool {
+	return slices.Contains(slices.Concat(may("list", "", "pods"), may("get", "", "pods/log")), p)
+}
+
 func (in *installation) checkServerRBAC(ctx context.Context) report {
 	membersLogIn := func(p permission.Permission) bool { return in.controller != nil && p.Name == markers.CredentialsSecret }
 	grants := []grant{
@@ -59,9 +66,10 @@ func (in *installation) checkServerRBAC(ctx context.Context) report {
 	if in.config.Authentication.Kubernetes.Enabled {
 		grants = append(grants, grant{to: in.server, kind: clusterRole, role: reviewsRole, required: always})
 	}
+	needsLog := in.platform.LacksRebootPolicy()
 	namespaces, incomplete := in.vmNamespaces()
 	for _, namespace := range namespaces {
-		grants = append(grants, grant{to: in.server, kind: clusterRole, role: vmRole, namespace: namespace, required: requiredOnVMs})
+		grants = append(grants, grant{to: in.server, kind: clusterRole, role: vmRole, namespace: namespace, required: requiredOnVMs, needsLog: needsLog})
 		if in.config.Console.Enabled {
 			grants = append(grants, grant{to: in.server, kind: clusterRole, role: consoleRole, namespace: namespace, required: always})
 		}
@@ -163,6 +171,9 @@ func (in *installation) checkGrants(ctx context.Context, grants ...grant) (r rep
 
 func (g grant) report(denied []permission.Permission) result {
 	lack := fmt.Sprintf("ServiceAccount %s lacks permissions of %s %s %s: %s.", g.to.ServiceAccount(), g.kind, g.role, g.where(), permission.Describe(denied))
+	if g.needsLog && slices.ContainsFunc(denied, readsLog) {
+		return failed.Because("%s KubeVirt lacks RebootPolicy and the server cannot read the serial console log, so an installer on a used disk runs again at every reboot.", lack)
+	}
 	if slices.ContainsFunc(denied, g.required) {
 		return failed.Because("%s", lack)
 	}
