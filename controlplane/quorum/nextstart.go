@@ -53,9 +53,9 @@ func (o *Objects) checkNextBoot(g *Group, m *Member) problem.Problem {
 		return problem.New(problem.RunStrategy, "with runStrategy "+string(strategy)+" it would stay off",
 			"set the VM's runStrategy to Always, which does not restart it")
 	}
-	if bootSequence(nextSpec(m)).BootsInstallerFirst() {
+	if member.BootSequence(nextSpec(m)).BootsInstallerFirst() {
 		serverHasSetOrder := m.VM.Spec.Template.ObjectMeta.Annotations[record.BootRecordAnnotation] != ""
-		hasVirtualMedia := mediumOf(nextSpec(m), markers.CdDisk) == bootorder.AnyContent
+		hasVirtualMedia := member.MediumOf(nextSpec(m), markers.CdDisk) == bootorder.AnyContent
 		remedy := "give its disk the lowest bootOrder"
 		if serverHasSetOrder || hasVirtualMedia {
 			remedy = "clear its boot override with `kubevirt-redfish eject vm/" + m.Name + " -n " + o.Namespace + " --clear-override`"

@@ -132,7 +132,7 @@ type MemberData string
 const (
 	// DataBlank means that the controller created the disks and no guest has run on them.
 	DataBlank MemberData = "Blank"
-	// DataFirstInstallation means that the disks were blank less than installTimeout ago, and are not yet installed.
+	// DataFirstInstallation means that the disks were blank less than installTimeout ago, and that no system has booted from them.
 	DataFirstInstallation MemberData = "FirstInstallation"
 	// DataUsed means that the disks may contain data. It includes every case that is not known to be one of the others.
 	DataUsed MemberData = "Used"

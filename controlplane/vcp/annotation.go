@@ -91,15 +91,17 @@ func (s *scope) targetQuorum() record.TargetQuorum {
 	}
 }
 
-// unusedDisks returns nil if the disks may contain data.
+// unusedDisks returns nil if the disks may contain data. It leaves a doubt about the guest to the server, which is the first
+// to read the log that ends it.
 func (s *scope) unusedDisks(m *quorum.Member) *record.UnusedDisks {
 	e := m.Evidence
-	if e.Data != v1alpha1.DataBlank && e.Data != v1alpha1.DataFirstInstallation {
+	if e.Data != v1alpha1.DataBlank && !e.MayBeFirstInstallation() {
 		return nil
 	}
-	unused := &record.UnusedDisks{Claims: map[string]string{}, Until: e.Until.UTC()}
+	unused := &record.UnusedDisks{Claims: map[string]string{}, Since: e.Since.UTC(), Until: e.Until.UTC()}
 	if e.Data == v1alpha1.DataBlank && m.VMI != nil { // it waits for its disks, and the server cannot tell that from running
-		unused.Until = m.VMI.CreationTimestamp.Add(s.Plane.Spec.Health.InstallTimeout.Value()).UTC()
+		unused.Since = m.VMI.CreationTimestamp.UTC()
+		unused.Until = unused.Since.Add(s.Plane.Spec.Health.InstallTimeout.Value())
 	}
 	for _, d := range e.Disks {
 		unused.Image = unused.Image || s.hasImage(d.ClaimName)

@@ -47,7 +47,7 @@ func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 	require.Nil(t, firstReport(o, deadline.Add(-time.Second)).Unused, "it has become healthy")
 
 	o.Instances[0].Status.Conditions = nil
-	require.Equal(t, &record.UnusedDisks{Claims: claims, Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
+	require.Equal(t, &record.UnusedDisks{Claims: claims, Since: fixture.Started.UTC(), Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
 	require.Nil(t, firstReport(o, deadline).Unused)
 
 	o.Instances = nil

@@ -34,7 +34,7 @@ func (s *scope) endInstallations(ctx context.Context) (err error) {
 // and the status. It ignores what this reconcile is about to write, because that may fail.
 func isInstallationSettled(m *quorum.Member) bool {
 	installation := member.InstallationOf(m.VM)
-	if installation.End == "" || m.Evidence.HasBlankRecord() {
+	if installation.End == "" || m.Evidence.HasUnusedRecord() {
 		return false
 	}
 	stored := &m.Evidence.Previous

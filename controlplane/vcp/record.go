@@ -24,7 +24,7 @@ import (
 // paused, because a guest may be installed or restored meanwhile.
 func (s *scope) recordDisks(ctx context.Context) (err error) {
 	for _, m := range s.group.Members {
-		if m.Evidence.Data == v1alpha1.DataFirstInstallation {
+		if m.Evidence.MayBeFirstInstallation() {
 			s.requeueIn(m.Evidence.Until.Sub(s.now))
 		}
 		err = errors.Join(err, s.recordConfirmation(ctx, m))

@@ -3,7 +3,7 @@
 //
 // The package does no I/O, and imports only internal/record.
 //
-// Read first: [Tried], [Device.CanBoot], [Sequence.Guest].
+// Read first: [Tried], [Device.CanBoot], [Sequence.Guest], [FirstInstallation.DiskBoot].
 package bootorder
 
 import (

@@ -13,7 +13,7 @@
 // The server's record of a one-time boot tells of guests that ran while the controller was down. A VM without a
 // control plane has no records, and is judged by [record.PlainVM], as in the server.
 //
-// The package does no I/O and reads no clock. It may import API types, vmpolicy, internal/record and kubevirt/markers.
+// The package does no I/O and reads no clock. It may import API types, vmpolicy, internal/bootorder, internal/record and kubevirt/markers.
 //
 // Read first: [Assess], [Evidence], [Record].
 package member

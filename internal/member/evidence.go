@@ -10,6 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -34,8 +35,8 @@ type Evidence struct {
 	Data v1alpha1.MemberData
 	// DataReason says why [Assess] has not found Data to be Blank.
 	DataReason record.DataReason
-	// Until is when Data changes from FirstInstallation to Used, or the zero time.
-	Until time.Time
+	// Since is when the first installation began, and Until when it times out. Both are zero if there is none.
+	Since, Until time.Time
 	// Installed is true if the member has been healthy on its root disk.
 	Installed bool
 	// Disks are those that it runs on, or else those that it would start with. There are none if the claims are unknown.
@@ -50,6 +51,8 @@ type Evidence struct {
 
 	// confirmed is true if the user has accepted the lost disks.
 	confirmed bool
+	// isInDoubt is true if Data is Used only because nothing shows yet what the guest has booted.
+	isInDoubt bool
 	objects   *Objects
 }
 
@@ -86,6 +89,7 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	}
 	a.applyConsent()
 	a.setInstalled()
+	a.applyDoubt()
 	if !a.isPlain() && a.Data != v1alpha1.DataBlank {
 		a.DataReason = record.MemberDataReason(a.hasRun())
 	}
@@ -161,10 +165,18 @@ func (a *assessment) currentRecord(d *Disk) Record {
 		}
 		r.State, r.Since = Installing, a.VMI.CreationTimestamp.UTC()
 	}
-	if r.State == Installing && !a.now.Before(a.installDeadline(r)) && !a.awaitsFirstNode(r) {
+	if r.State == Installing && a.hasInstallationEnded(r) {
 		return Record{State: Used}
 	}
 	return r
+}
+
+// hasInstallationEnded reports whether the first installation has timed out, or has led to a boot from the disk.
+func (a *assessment) hasInstallationEnded(r Record) bool {
+	if a.awaitsFirstNode(r) {
+		return false
+	}
+	return !a.now.Before(a.installDeadline(r)) || a.diskBoot(r.Since) == bootorder.DiskBooted
 }
 
 func (a *assessment) installDeadline(r Record) time.Time {
@@ -190,7 +202,9 @@ func (a *assessment) setData() {
 		case r.State == Used:
 			a.Data = v1alpha1.DataUsed
 		case r.State == Installing && a.Data == v1alpha1.DataBlank && !a.awaitsFirstNode(r):
-			a.Data, a.Until = v1alpha1.DataFirstInstallation, a.installDeadline(r)
+			a.Data = v1alpha1.DataFirstInstallation
+			a.Since = r.Since
+			a.Until = a.installDeadline(r)
 		}
 	}
 }

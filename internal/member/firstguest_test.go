@@ -41,7 +41,7 @@ func TestFirstVMIHasNotRunUntilItHasANode(t *testing.T) {
 		"has a node":                       {installing, []edit{seenBlank, scheduled}, v1alpha1.DataFirstInstallation},
 		"may follow one that nobody saw":   {blank, []edit{olderVM}, v1alpha1.DataFirstInstallation},
 		"follows one that may have run":    {installing, []edit{olderVM, seenBlank, anotherVMI}, v1alpha1.DataFirstInstallation},
-		"follows an installer":             {installing, []edit{recorded(`"vmi":"earlier"`)}, v1alpha1.DataFirstInstallation},
+		"follows an installer":             {installing, []edit{recorded(`"vmi":"earlier","image":"Started"`)}, v1alpha1.DataFirstInstallation},
 		"is gone":                          {installing, []edit{seenBlank, noVMI}, v1alpha1.DataFirstInstallation},
 		"on a retained disk":               {used, nil, v1alpha1.DataUsed},
 		"on a restored disk":               {installing, []edit{restored}, v1alpha1.DataUsed},

@@ -41,7 +41,7 @@ type State string
 const (
 	// Blank means that the controller created the disk and no guest has run on it.
 	Blank State = "Blank"
-	// Installing means that the first guests run, or are about to, on a disk that was blank.
+	// Installing means that the first guests run, or are about to, on a disk that was blank, and that none has booted it.
 	Installing State = "Installing"
 	// Used means that the disk may contain data.
 	Used State = "Used"
@@ -87,9 +87,9 @@ func IsUnpopulated(claim *corev1.PersistentVolumeClaim) bool {
 	return recordOf(claim).State == Blank && claimFields(claim).AwaitsPopulation()
 }
 
-// HasBlankRecord reports whether a claim still says that no guest has run on it.
-func (e *Evidence) HasBlankRecord() bool {
-	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.record.State == Blank })
+// HasUnusedRecord reports whether a claim still says that it is blank or in its first installation.
+func (e *Evidence) HasUnusedRecord() bool {
+	return slices.ContainsFunc(e.Disks, func(d Disk) bool { return d.record.State == Blank || d.record.State == Installing })
 }
 
 // NextRecord returns the record that the controller should write to the disk's claim, or "" if there is nothing to

@@ -33,6 +33,9 @@ type Installation struct {
 	Rebooted bool `json:"rebooted,omitempty"`
 	// Disk is true if the serial console log shows that the guest now runs from a disk.
 	Disk bool `json:"disk,omitempty"`
+	// DiskTried is true if another VMI of a member, before or after this one, may have booted the disk. It is set only
+	// during a first installation, for a controller that is down.
+	DiskTried bool `json:"diskTried,omitempty"`
 	// Booted is when the log first showed that the firmware had started the CD or the network, on the node's clock.
 	Booted time.Time `json:"booted,omitzero"`
 	// Repeated is when the firmware last started the CD or the network again, on the node's clock. The replica that
@@ -126,6 +129,13 @@ func (r Installation) MayRunInstaller(uid string, now time.Time) bool {
 
 // HasFinished reports whether the VM has gone on from the installer to its disk.
 func (r Installation) HasFinished() bool { return r.Disk || r.End == InstallerRestarted }
+
+// MayHaveBootedDisk is false only if the log has shown that the firmware has started the installer or nothing, and no guest
+// is known to have followed.
+func (r Installation) MayHaveBootedDisk() bool {
+	isExplained := r.HasStartedInstaller() || r.Image == ImagePassedOver
+	return r.HasFinished() || r.DiskTried || !isExplained
+}
 
 // BelongsTo reports whether the record is known to be about the VM with that UID.
 func (r Installation) BelongsTo(uid string) bool { return r.VM != "" && r.VM == uid }

@@ -54,7 +54,7 @@ type MemberReport struct {
 	Quorum TargetQuorum `json:"quorum,omitempty"`
 	// Maintenance is a sentence, or "". It names no other VM.
 	Maintenance string `json:"maintenance,omitempty"`
-	// Unused is nil if the member's disks may contain data.
+	// Unused is nil if the member's disks may contain data, unless the server can still rule that out.
 	Unused *UnusedDisks `json:"unused,omitempty"`
 	// DeletedClaim names a claim of the member's disks that is being deleted. LostDisk describes one that is missing or has
 	// been replaced. Both are about VMI.
@@ -82,6 +82,8 @@ const (
 type UnusedDisks struct {
 	// Claims maps the name of each disk's claim to its UID, or to "" if the claim has yet to be created.
 	Claims map[string]string `json:"claims"`
+	// Since is when the member's first VMI was created. It is zero before that, and in the reports of 81e7ac00.
+	Since time.Time `json:"since,omitzero"`
 	// Until is the deadline of the first installation. If it is zero, the VM must never have started.
 	Until time.Time `json:"until,omitzero"`
 	// Image is true if the root disk has an image instead of being blank, so that it can boot.

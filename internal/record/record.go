@@ -15,6 +15,14 @@ import (
 // the server alone.
 const BootRecordAnnotation = markers.Prefix + "boot-record"
 
+// IsOneTimeBoot reports whether a VMI with this value of [BootRecordAnnotation] was created for a one-time boot of an installer.
+func IsOneTimeBoot(annotation string) bool {
+	var boot struct {
+		Enabled string `json:"enabled"`
+	}
+	return Decode(annotation, &boot) == nil && boot.Enabled == "Once"
+}
+
 // USBDisk names the disk and the volume of the virtual USB stick, as [markers.CdDisk] does those of the virtual CD.
 const USBDisk = "kubevirt-redfish-usb"
 

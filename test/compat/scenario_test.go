@@ -31,11 +31,18 @@ type step struct {
 	Prints   string // a stored value that the command must show, never prose
 }
 
+// corrections change what the scenarios expect, because their files are never edited. Each has its reason here, and a step in
+// docs/reference/upgrade-notes.md.
+var corrections = strings.NewReplacer(
+	// The installer of the second member has rebooted into its disk, which ends a first installation.
+	"{data: FirstInstallation}, {phase: Installing,", "{data: Used}, {phase: Installing,",
+)
+
 // runScenarios runs the scenarios of a fixture concurrently, and returns when all have ended.
 func runScenarios(t *testing.T, c *cluster, server harness.Client, fixture string) {
 	t.Helper()
 	var scenarios sync.WaitGroup
-	for name, steps := range decode[map[string][]step](t, c.readFixture(t, fixture)) {
+	for name, steps := range decode[map[string][]step](t, corrections.Replace(c.readFixture(t, fixture))) {
 		scenarios.Go(func() {
 			t.Run(name, func(t *testing.T) {
 				for _, s := range steps {

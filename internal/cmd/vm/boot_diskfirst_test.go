@@ -40,8 +40,8 @@ func TestBootNeedsConsentIfTheInstallerWouldLoop(t *testing.T) {
 	t.Parallel()
 	require.NotContains(t, secondAttempt(t).boot(t, "vm/prod-0 --accept-risk GuestRunning"), loopWarning)
 	s := secondAttempt(t, noLogs)
-	require.Regexp(t, "pods/log.*--disk-first.*use --accept-risk InstallerRepeats", s.boot(t, "vm/prod-0 --accept-risk GuestRunning"))
-	out := s.boot(t, "vm/prod-0 --accept-risk GuestRunning,InstallerRepeats")
+	require.Regexp(t, "pods/log.*--disk-first.*use --accept-risk InstallerRepeats", s.boot(t, "vm/prod-0 --accept-risk DataOverwritten,GuestRunning,QuorumLoss"))
+	out := s.boot(t, "vm/prod-0 --accept-risk DataOverwritten,GuestRunning,InstallerRepeats,QuorumLoss")
 	require.Regexp(t, "(?s)prod-0: warning: [^\n]*pods/log.*prod-0: inserting", out)
 	require.Contains(t, out, "when the installer has finished, restart it")
 }
@@ -49,7 +49,7 @@ func TestBootNeedsConsentIfTheInstallerWouldLoop(t *testing.T) {
 func TestDiskFirstAppliesToOneBoot(t *testing.T) {
 	t.Parallel()
 	s := secondAttempt(t, noLogs)
-	out := s.boot(t, "vm/prod-0 --accept-risk GuestRunning --disk-first")
+	out := s.boot(t, "vm/prod-0 --accept-risk DataOverwritten,GuestRunning,QuorumLoss --disk-first")
 	require.NotContains(t, out, loopWarning)
 	require.Contains(t, out, "the ISO runs only if the disk does not boot")
 	vm, vmi := s.firstMember(t)

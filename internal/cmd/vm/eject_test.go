@@ -61,7 +61,7 @@ func TestEjectDisarmsAForgottenInstallerOfARunningGuest(t *testing.T) {
 	require.NotContains(t, s.run(t, "eject vm/prod-0"), "cleared")
 	require.Regexp(t, "boot from interface .*use --accept-risk DataOverwritten", s.run(t, "power restart vm/prod-0"))
 	require.Contains(t, s.run(t, "eject vm/prod-0 --clear-override"), "cleared the boot override")
-	require.NotContains(t, s.run(t, "power restart vm/prod-0 --force"), "error")
+	require.NotContains(t, s.run(t, "power restart vm/prod-0 --force --accept-risk QuorumLoss"), "error")
 }
 
 func (s *testEnv) beginSlowBoot(t *testing.T) {

@@ -201,9 +201,10 @@ func (s *testEnv) report(t *testing.T, index int, change func(*record.MemberRepo
 	}, testwait.Timeout, pollInterval)
 	var vmi kubevirtv1.VirtualMachineInstance
 	require.NoError(t, client.IgnoreNotFound(s.cluster.Get(t.Context(), client.ObjectKeyFromObject(vm), &vmi)))
+	soon := time.Now().Add(time.Hour) // so that any VMI is the first
 	report := record.MemberReport{
 		VM: string(vm.UID), VMI: string(vmi.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Phase: record.MemberInstalling,
-		Unused: &record.UnusedDisks{Claims: map[string]string{claim.Name: string(claim.UID)}, Until: time.Now().Add(time.Hour)},
+		Unused: &record.UnusedDisks{Claims: map[string]string{claim.Name: string(claim.UID)}, Since: soon, Until: soon},
 	}
 	change(&report)
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, record.MemberAnnotation, report)

@@ -31,7 +31,7 @@ func (m *Machine) installerBoot(cd *Medium) record.Installation {
 	if r.BelongsTo(m.VM.UID) && r.End == "" {
 		r.End = m.installerEnd(r.VMI)
 	}
-	return r
+	return m.withDiskTried(r)
 }
 
 // continuesInstallation reports whether the guest may have fallen through to the image of an unfinished installation.

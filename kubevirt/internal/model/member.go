@@ -129,27 +129,15 @@ func (m *Machine) Maintenance() string {
 // still have the UIDs in the result, which are not cached.
 func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 	r := m.memberReport()
-	if r == nil || r.Unused == nil || m.IsRestoring() || m.mayBeInstalledUnreported() {
+	if r == nil || r.Unused == nil || m.IsRestoring() {
 		return nil
 	}
-	expired := !now.Before(r.Unused.Until)
-	if r.Unused.Until.IsZero() {
-		expired = m.HasStarted()
-	}
-	if expired || m.VM.Template.hasOtherDisk(r.Unused.Claims) || m.IsActive() && m.VMI.Hardware.hasOtherDisk(r.Unused.Claims) {
+	hasTimedOut := !r.Unused.Until.IsZero() && !now.Before(r.Unused.Until)
+	hasOtherDisk := m.VM.Template.hasOtherDisk(r.Unused.Claims) || m.IsActive() && m.VMI.Hardware.hasOtherDisk(r.Unused.Claims)
+	if hasTimedOut || hasOtherDisk || m.mayHaveBootedDisk(r.Unused) {
 		return nil
 	}
 	return r.Unused
-}
-
-// mayBeInstalledUnreported reports whether a running controller might have ended the member's first installation by now.
-func (m *Machine) mayBeInstalledUnreported() bool {
-	installation := m.InstallerBoot()
-	mayHaveFinished := installation.HasFinished() || installation.Continued
-	if !installation.BelongsTo(m.VM.UID) || !mayHaveFinished {
-		return false
-	}
-	return m.IsReady() || m.currentReport() == nil
 }
 
 // hasOtherDisk reports whether an installer could write to a claim that is not among these.

@@ -106,9 +106,9 @@ func protectionRisks(m *model.Machine, q model.Quorum) []risk.Risk {
 	return []risk.Risk{together}
 }
 
-// mayBeInstalled includes a stalled member, which may be a working one that has no guest agent.
+// mayBeInstalled includes a member that is stalled or runs from its disk, which may be a working one that has no guest agent.
 func mayBeInstalled(m *model.Machine) bool {
-	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == record.MemberStalled
+	return m.VM.Protection != model.ProtectionOff || m.MemberPhase() == record.MemberStalled || m.MayRunFromDisk()
 }
 
 // describeCount returns a sentence's end that compares the other members with the quorum.

@@ -47,14 +47,20 @@ var memberChanges = map[string]func(m *model.Machine){
 	"blank": func(m *model.Machine) {
 		m.VM.Optional.Member.Unused = &record.UnusedDisks{Claims: map[string]string{"root": "a"}}
 	},
-	"first":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second) },
+	"first": func(m *model.Machine) {
+		m.VM.Optional.Member.Unused.Since = m.VMI.Created
+		m.VM.Optional.Member.Unused.Until = modeltest.Noon.Add(time.Second)
+	},
+	"later":      func(m *model.Machine) { m.VMI.Created = m.VMI.Created.Add(time.Minute) },
+	"image":      func(m *model.Machine) { m.VM.Optional.Member.Unused.Image = true },
+	"nolog":      withInstallation(`"vmi":"vmi-1"`),
 	"late":       func(m *model.Machine) { m.VM.Optional.Member.Unused.Until = modeltest.Noon },
 	"swapped":    func(m *model.Machine) { m.VM.Template.Disks[0].PVC = "restored" },
 	"plugged":    func(m *model.Machine) { m.VMI.Hardware.Disks = []model.Disk{{Name: "data", PVC: "data"}} },
-	"installer":  withInstallation(`"vmi":"vmi-1"`),
+	"installer":  withInstallation(`"vmi":"vmi-1","image":"Started"`),
 	"diskbooted": withInstallation(`"vmi":"vmi-1","disk":true`),
 	"rebooted":   withInstallation(`"vmi":"vmi-0","end":"Restarted"`),
-	"aborted":    withInstallation(`"vmi":"vmi-0","end":"Stopped"`),
+	"aborted":    withInstallation(`"vmi":"vmi-0","end":"Stopped","image":"Started"`),
 	"restoring":  func(m *model.Machine) { m.VM.Optional.Restore = "restore" },
 }
 
@@ -93,10 +99,12 @@ func TestMemberIsHealthyOnlyIfReportAndVMIAgree(t *testing.T) {
 
 func TestMemberMayHoldDataUnlessTheReportStillApplies(t *testing.T) {
 	for changes, want := range map[string]bool{
-		"blank+off": false, "blank+first": false, "blank+first+restarted": false,
+		"blank+off": false, "blank+first": false, "blank+first+later": true,
 		"off": true, "unmanaged+off": true, "blank": true, "blank+off+used": true, "blank+off+copied": true, "blank+off+swapped": true,
 		"blank+off+restoring": true, "blank+late": true, "blank+first+copied": true, "blank+first+plugged": true,
-		"blank+first+installer": false, "blank+first+aborted+restarted": false, "blank+first+diskbooted+unready": false, "blank+first+rebooted+unready": false,
+		"blank+first+installer": false, "blank+first+aborted+off": false, "blank+image+off": false, "blank+first+image+scheduling": false,
+		"blank+first+aborted+restarted": true, "blank+first+diskbooted+unready": true, "blank+first+rebooted+unready": true,
+		"blank+first+nolog+unready": true, "blank+first+nolog+off": true, "blank+first+image+unready": true, "blank+first+image+off": true,
 		"blank+first+diskbooted": true, "blank+first+rebooted": true, "blank+first+diskbooted+off": true, "blank+first+rebooted+restarted+unready": true,
 	} {
 		require.Equal(t, want, Member(newMember(changes), nil, modeltest.Noon).MayHoldData, changes)
@@ -112,26 +120,30 @@ func TestQuorumAndWarningOfTheFirstMember(t *testing.T) {
 		quorum           oem.Quorum
 		warning          string
 	}{
-		"healthy healthy healthy":             {3, 3, "Held", none},
-		"healthy healthy off":                 {3, 2, "Held", "it needs 2 of its 3 members, and 1 other is known"},
-		"healthy healthy":                     {3, 2, "Held", breaks},
-		"healthy healthy Migrating":           {3, 2, "Held", none},
-		"healthy healthy Migrating+unready":   {3, 2, "Held", breaks},
-		"unready healthy healthy":             {3, 2, "Held", none},
-		"unready healthy off":                 {3, 1, "Lost", breaks},
-		"off healthy off":                     {3, 1, "Lost", none},
-		"healthy restarted off":               {3, 1, "Unknown", breaks},
-		"copied copied copied":                {3, 0, "Unknown", breaks},
-		"healthy healthy healthy copied+off":  {3, 3, "Held", none},
-		"healthy healthy off copied copied":   {3, 2, "Held", breaks},
-		"healthy healthy healthy Leaving":     {3, 3, "Held", none},
-		"healthy healthy healthy healthy off": {5, 4, "Held", "Another member is down"},
-		"healthy":                             {1, 1, "Held", "the only member"},
-		"new+Installing new+off new+off":      {3, 0, "NotEstablished", none},
-		"new+Stalled new+Stalled new+off":     {3, 0, "NotEstablished", breaks},
-		"unmanaged unmanaged":                 {2, 2, "Held", breaks},
-		"unmanaged unmanaged+off":             {2, 1, "NotEstablished", none},
-		"unmanaged unmanaged+off+used":        {2, 1, "Lost", breaks},
+		"healthy healthy healthy":                               {3, 3, "Held", none},
+		"healthy healthy off":                                   {3, 2, "Held", "it needs 2 of its 3 members, and 1 other is known"},
+		"healthy healthy":                                       {3, 2, "Held", breaks},
+		"healthy healthy Migrating":                             {3, 2, "Held", none},
+		"healthy healthy Migrating+unready":                     {3, 2, "Held", breaks},
+		"unready healthy healthy":                               {3, 2, "Held", none},
+		"unready healthy off":                                   {3, 1, "Lost", breaks},
+		"off healthy off":                                       {3, 1, "Lost", none},
+		"healthy restarted off":                                 {3, 1, "Unknown", breaks},
+		"copied copied copied":                                  {3, 0, "Unknown", breaks},
+		"healthy healthy healthy copied+off":                    {3, 3, "Held", none},
+		"healthy healthy off copied copied":                     {3, 2, "Held", breaks},
+		"healthy healthy healthy Leaving":                       {3, 3, "Held", none},
+		"healthy healthy healthy healthy off":                   {5, 4, "Held", "Another member is down"},
+		"healthy":                                               {1, 1, "Held", "the only member"},
+		"new+Installing+installer new+off new+off":              {3, 0, "NotEstablished", none},
+		"new+Installing+blank+first new+off new+off":            {3, 0, "NotEstablished", none},
+		"new+Installing+blank+first+diskbooted new+off new+off": {3, 0, "NotEstablished", breaks},
+		"new+Installing+blank+first+nolog new+off new+off":      {3, 0, "NotEstablished", breaks},
+		"new+Installing new+Installing new+Installing":          {3, 0, "NotEstablished", breaks},
+		"new+Stalled new+Stalled new+off":                       {3, 0, "NotEstablished", breaks},
+		"unmanaged unmanaged":                                   {2, 2, "Held", breaks},
+		"unmanaged unmanaged+off":                               {2, 1, "NotEstablished", none},
+		"unmanaged unmanaged+off+used":                          {2, 1, "Lost", breaks},
 	} {
 		t.Run(vms, func(t *testing.T) {
 			var machines []*model.Machine
@@ -195,5 +207,21 @@ func TestQuorumLossIsPublishedForAsManyMembersAsRefuseRefuses(t *testing.T) {
 			}
 		}
 		require.Equal(t, want, slices.Min(needsConsentFrom), vms)
+	}
+}
+
+// The controller may be down until the VMI is gone, or until another installer has replaced the record.
+func TestRecordOfAFirstInstallerKeepsThatTheDiskMayHaveBooted(t *testing.T) {
+	require.True(t, newMember("blank+first+aborted").InstallerBoot().DiskTried, "a later VMI has run")
+	require.False(t, newMember("blank+first+aborted+scheduling").InstallerBoot().DiskTried)
+	require.False(t, newMember("aborted").InstallerBoot().DiskTried, "the controller knows that the disks are used")
+
+	for earlier, want := range map[string]bool{`"image":"Started"`: false, `"image":"Started","disk":true`: true, `"end":"Stopped"`: true} {
+		m := newMember("blank+first")
+		withInstallation(`"vmi":"vmi-0",` + earlier)(m)
+		m.Boot = model.ParseBootState(`{"v":1,"enabled":"Once","target":"Cd"}`)
+		m.VMI.Hardware.Disks = []model.Disk{{Name: "cd", PVC: "iso", CDROM: true, BootOrder: 1}}
+		require.Equal(t, "vmi-1", m.InstallerBoot().VMI)
+		require.Equal(t, want, m.InstallerBoot().DiskTried, earlier)
 	}
 }
