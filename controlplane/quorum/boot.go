@@ -44,4 +44,3 @@ func (m *Member) bootDoubt() problem.Problem {
 	}
 	return problem.New(problem.InstallerMayBeRunning, detail, remedy)
 }
-
