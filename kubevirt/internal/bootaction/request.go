@@ -89,14 +89,15 @@ func (r *Runner) check(ctx context.Context, m *model.Machine, request *Request) 
 	if m.BootAction().IsApplied() {
 		return media.StagedImage{}, plan.Conflict("The VM is already starting from another image. Wait for that task, or cancel it.")
 	}
+	// This comes first, so that a client whose VM has started since it asked its user learns of the risk GuestRunning.
+	if err := request.CheckConsent(m); err != nil {
+		return media.StagedImage{}, err
+	}
 	if rejection := plan.BootActionRejection(m, request.Reset); rejection.Exists() {
 		return media.StagedImage{}, redfish.Refuse(redfish.ErrConflict, rejection)
 	}
 	if reason := plan.BootActionPostponement(m); reason != "" {
 		return media.StagedImage{}, kubeapi.Postponed(reason, nil)
-	}
-	if err := request.CheckConsent(m); err != nil {
-		return media.StagedImage{}, err
 	}
 	if err := r.CheckData(ctx, m, request.OverwriteData); err != nil {
 		return media.StagedImage{}, err
