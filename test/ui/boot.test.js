@@ -212,6 +212,7 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     ]) {
       const shown = page.locator(`.device[data-key=${device}]`);
       await shown.getByRole('button', { name: 'Insert' }).click();
+      await page.getByRole('dialog').waitFor();
       assert.equal(await page.getByText('This replaces one.iso').count(), file === 'two.iso' ? 1 : 0);
       await page.keyboard.type(`${images.url}/${file}\n`);
       await shown.filter({ hasText: file }).getByText('Inserted', { exact: true }).waitFor();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { assertAccessible } from './accessibility.js';
 import { eventually, openPage, startServer, virtualMachine } from './harness.js';
-import { button, consent, press } from './page.js';
+import { button } from './page.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('../../redfish/ui/static/redfish.js').Risk} Risk */
@@ -62,27 +62,5 @@ describe('consent', { concurrency: 2 }, () => {
       assert.match(await noticeOf(page, risk).innerText(), /^cp1.one, cp1.two: /);
       assert.equal(await noticeOf(page, risk).getByRole('checkbox').count(), 1);
     }
-  });
-
-  test('a tick does not cover a risk whose text has changed since', async (t) => {
-    await risksToAccept('two');
-    const system = await server.redfish('GET', uri('two'));
-    /** @param {string} claim */
-    function announceDeletion(claim) {
-      const Message = `PersistentVolumeClaim ${claim} is being deleted.`;
-      system.Oem.KubeVirt.Risks = [{ Id: 'DiskDeleted', Actions: ['Stop'], Consent: 'Lose the disk', Message }];
-    }
-    announceDeletion('scratch');
-    const prepare = (/** @type {Page} */ page) =>
-      page.route(`**${uri('two')}`, (route) => route.fulfill({ json: system }));
-    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.two', prepare });
-    await page.route(/ComputerSystem\.Reset$/, (route) => route.abort());
-    await press(page, 'Force off');
-    const dialog = page.getByRole('dialog');
-    await dialog.getByText('scratch').waitFor();
-    announceDeletion('database');
-    await consent(page, 'Force off');
-    await dialog.getByText('database').or(page.getByText('Force off failed')).waitFor();
-    assert.equal(await dialog.locator('input:invalid').count(), 1);
   });
 });

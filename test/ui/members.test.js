@@ -66,7 +66,12 @@ describe('control planes', { concurrency: 2 }, () => {
       await route.continue();
     });
     await consent(page, 'Boot');
-    await alert(page, /Boot from ISO failed.*Reset protection/).waitFor();
+    await page
+      .getByRole('dialog')
+      .getByText(/no quorum/)
+      .waitFor();
+    await button(page.getByRole('dialog'), 'Cancel').click();
+    await alert(page, /Boot from ISO failed.*no quorum/).waitFor();
     assert.equal((await read('refuse-0')).Boot.BootSourceOverrideEnabled, 'Disabled');
     assert.equal((await read('refuse-0', '/VirtualMedia/Cd')).Inserted, false);
   });
@@ -110,6 +115,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await button(page.getByRole('dialog'), 'Save').click();
     await page.getByText('Current override: CD, once').waitFor();
     await button(page, 'Insert into Virtual CD').click();
+    await page.getByRole('dialog').waitFor();
     assert.equal(await page.getByLabel('Overwrite any').and(page.locator(':invalid')).count(), 1);
   });
 
@@ -144,9 +150,10 @@ describe('control planes', { concurrency: 2 }, () => {
     await stopLastMember('late');
     await button(dialog, 'Pause').click();
     await dialog.getByText(/no quorum/).waitFor();
+    await button(dialog, 'Cancel').click();
 
     await page.route('**/Systems/cp1.late-0', (route) => unavailable(route));
-    await consent(page, 'Pause');
+    await press(page, 'Pause');
     await alert(page, 'Pause was not sent').waitFor();
     assert.equal((await read('late-0')).PowerState, 'On');
   });

@@ -57,7 +57,7 @@ export async function confirm(page, name, confirmation = name) {
 export async function consent(page, confirmation) {
   const dialog = page.getByRole('dialog');
   await dialog.waitFor();
-  for (const box of await dialog.locator('input[required]').all()) await box.check();
+  for (const box of await dialog.locator('input[type=checkbox][required]').all()) await box.check();
   await button(dialog, confirmation).click();
 }
 

@@ -46,7 +46,7 @@ const attempts = {
   ],
   insert: [bootTab, (page) => press(page, 'Insert into Virtual CD')],
   'boot override': [bootTab, (page) => press(page, 'Save')],
-  firmware: [bootTab, (page) => confirm(page, 'Switch to UEFI')],
+  firmware: [bootTab, (page) => press(page, 'Switch to UEFI')],
   'bulk action': [
     '#/',
     async (page) => {

@@ -15,11 +15,13 @@ export class ApiError extends Error {
    * @param {number} status The HTTP status, or 0 without a response.
    * @param {string} message
    * @param {string} [code] The Redfish MessageId.
+   * @param {import('./redfish.js').Risk[]} [risks] Those that the request has not accepted, if that is why it was refused.
    */
-  constructor(status, message, code = '') {
+  constructor(status, message, code = '', risks = []) {
     super(message);
     this.status = status;
     this.code = code;
+    this.risks = risks;
   }
 }
 
@@ -96,17 +98,11 @@ function noResponse() {
 async function readError(response) {
   const error = (await response.json().catch(() => null))?.error; // a proxy's error page is not JSON
   const code = typeof error?.code === 'string' ? error.code : ''; // a proxy's code may be a number
-  return new ApiError(
-    response.status,
-    refusalOf(error) ?? `The server responded with HTTP status ${response.status}.`,
-    code,
-  );
-}
-
-/** Leaves out the registry's sentence if the server has a better one. @param {any} error @returns {string | undefined} */
-function refusalOf(error) {
-  const { Detail, RemedyId, Remedy = '' } = error?.['@Message.ExtendedInfo']?.[0]?.Oem?.KubeVirt ?? {};
-  return Detail ? `${Detail} ${remedies[RemedyId] ?? Remedy}`.trim() : error?.message;
+  const { Detail, RemedyId, Remedy = '', Risks } = error?.['@Message.ExtendedInfo']?.[0]?.Oem?.KubeVirt ?? {};
+  // The registry's sentence is left out if the server has a better one.
+  const message = Detail ? `${Detail} ${remedies[RemedyId] ?? Remedy}`.trim() : error?.message;
+  const fallback = `The server responded with HTTP status ${response.status}.`;
+  return new ApiError(response.status, message ?? fallback, code, Risks);
 }
 
 /** @param {ApiError} error */

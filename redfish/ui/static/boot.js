@@ -1,10 +1,10 @@
 // The Boot tab: boot from an ISO, the boot override, the firmware, and the virtual media devices.
-import { confirm } from './dialog.js';
 import { el, render } from './dom.js';
 import { firmwareSetting, secureBootSetting } from './firmware.js';
 import { isoForm } from './iso.js';
 import { mediaDevice } from './media.js';
-import { overrideRisks, riskNotices } from './risk.js';
+import { stableId, systemUri } from './redfish.js';
+import { oemParameter, overrideRisks } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
@@ -55,23 +55,25 @@ export function bootTab(panel, machine, signal) {
   };
 }
 
-/**
- * Asks before an override that could run an installer on disks with data.
- * @param {Record<string, string>} boot @param {Machine} machine @param {AbortSignal} signal
- */
-async function confirmOverride(boot, { snapshot }, signal) {
-  const text = overrideText(boot);
-  if (!snapshot) return false;
-  const risks = overrideRisks(boot.BootSourceOverrideTarget, snapshot.system);
-  if (!text || risks.length === 0) return true;
-  return confirm(
-    { title: `Set the boot override to ${text}?`, action: 'Save', danger: true, signal },
-    ui.notice(
-      'Warning',
-      'The VM uses the override the next time that it starts, even if it restarts by itself after a crash.',
-    ),
-    riskNotices(risks, false),
-  );
+/** @param {Record<string, string>} Boot @returns {import('./action.js').Action} */
+function overrideAction(Boot) {
+  const text = overrideText(Boot);
+  const title = text ? `Set the boot override to ${text}?` : 'Clear the boot override?';
+  const effect = 'The VM uses the override the next time that it starts, even if it restarts by itself after a crash.';
+  return {
+    name: 'Boot override',
+    risks: ([system]) => overrideRisks(text ? Boot.BootSourceOverrideTarget : 'None', system),
+    asksOnlyAboutRisks: true,
+    propose: () => ({
+      question: { title, action: 'Save' },
+      content: [text && ui.notice('Warning', effect)],
+      change: (system, accepted) => ({
+        method: 'PATCH',
+        uri: systemUri(stableId(system)),
+        body: { Boot, Oem: oemParameter(accepted) },
+      }),
+    }),
+  };
 }
 
 /** @param {Machine} machine @param {AbortSignal} signal */
@@ -95,8 +97,7 @@ function overrideForm(machine, signal) {
     const { BootSourceOverrideTarget: target, BootSourceOverrideEnabled: enabled } = selects;
     const saved = edits;
     const Boot = { BootSourceOverrideTarget: target.value, BootSourceOverrideEnabled: enabled.value };
-    if (!machine.checkChange('Boot override') || !(await confirmOverride(Boot, machine, signal))) return;
-    const accepted = await machine.perform('Boot override', 'PATCH', machine.uri, { Boot });
+    const accepted = await machine.act(overrideAction(Boot), signal);
     if (accepted && edits === saved) edits = {};
   }
   /** @param {Snapshot} snapshot */

@@ -1,7 +1,8 @@
 // BIOS or UEFI, and Secure Boot. Redfish has the former among the properties of the boot override, but it is permanent.
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
-import { hasGuest, stableId } from './redfish.js';
+import { hasGuest, stableId, systemUri } from './redfish.js';
+import { oemParameter, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @param {string} mode */
@@ -11,24 +12,35 @@ const label = (mode) => (mode === 'Legacy' ? 'BIOS' : mode);
 export function firmwareSetting(system, machine, signal) {
   const current = system.Boot.BootSourceOverrideMode;
   const other = current === 'Legacy' ? 'UEFI' : 'Legacy';
-  const action = `Switch to ${label(other)}`;
-  async function onclick() {
-    const confirmed = await confirm(
-      { title: `Switch ${stableId(system)} to ${label(other)}?`, action, danger: true, signal },
-      el(
-        'p',
-        {},
-        'The change is permanent: the VM uses this firmware from its next start until you switch back. It is not restarted now.',
-      ),
-      other === 'Legacy' && el('p', {}, 'BIOS has no Secure Boot.'),
-      ui.notice('Warning', `An operating system that was installed with ${label(current)} may no longer boot.`),
-    );
-    if (confirmed) await machine.perform(action, 'PATCH', machine.uri, { Boot: { BootSourceOverrideMode: other } });
-  }
+  const action = switchAction(current, other);
   return [
     el('p', {}, 'The VM starts with ', el('strong', {}, label(current)), '.'),
-    el('button', { type: 'button', 'data-key': other, onclick }, action),
+    el('button', { type: 'button', 'data-key': other, onclick: () => machine.act(action, signal) }, action.name),
   ];
+}
+
+/** @param {string} current @param {string} other @returns {import('./action.js').Action} */
+function switchAction(current, other) {
+  const name = `Switch to ${label(other)}`;
+  const effect =
+    'The change is permanent: the VM uses this firmware from its next start until you switch back. It is not restarted now.';
+  return {
+    name,
+    risks: (systems) => risksOf('', systems),
+    propose: (_, subject) => ({
+      question: { title: `Switch ${subject} to ${label(other)}?`, action: name, danger: true },
+      content: [
+        el('p', {}, effect),
+        other === 'Legacy' && el('p', {}, 'BIOS has no Secure Boot.'),
+        ui.notice('Warning', `An operating system that was installed with ${label(current)} may no longer boot.`),
+      ],
+      change: (system, accepted) => ({
+        method: 'PATCH',
+        uri: systemUri(stableId(system)),
+        body: { Boot: { BootSourceOverrideMode: other }, Oem: oemParameter(accepted) },
+      }),
+    }),
+  };
 }
 
 /** @param {import('./machine.js').Snapshot} snapshot @param {import('./machine.js').Machine} machine @param {AbortSignal} signal */

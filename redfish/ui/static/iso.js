@@ -2,7 +2,7 @@
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { hasGuest, stableId, systemUri } from './redfish.js';
-import { needsConsent } from './risk.js';
+import { needsConsent, oemParameter, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
@@ -25,16 +25,23 @@ export function isoForm(machine, signal) {
 
 /** @param {import('./image.js').Image} image @returns {import('./action.js').Action} */
 export function bootAction(image) {
-  return { name: 'Boot from ISO', kind: 'BootImage', propose: (systems, subject) => propose(image, systems, subject) };
+  const force = el('input', { type: 'checkbox' });
+  return {
+    name: 'Boot from ISO',
+    risks: (systems) => risksOf('BootImage', systems),
+    propose: (systems, subject, risks) => propose({ image, force }, systems, subject, risks),
+  };
 }
 
 /**
- * @param {import('./image.js').Image} image @param {System[]} systems @param {string} subject
+ * @param {{image: import('./image.js').Image, force: HTMLInputElement}} choices
+ * @param {System[]} systems @param {string} subject @param {import('./risk.js').Found[]} risks
  * @returns {import('./action.js').Proposal}
  */
-function propose(image, systems, subject) {
-  const force = el('input', { type: 'checkbox' });
-  const types = systems.map((system) => resetType(system, false));
+function propose({ image, force }, systems, subject, risks) {
+  /** @param {System} system */
+  const riskIds = (system) => risks.filter((risk) => risk.system === system).map((risk) => risk.Id);
+  const types = systems.map((system) => resetType(system, riskIds(system), false));
   const restarts = types.some((type) => type !== 'On');
   const start = `${systems.length > 1 ? 'each' : 'the'} VM ${restarts ? 'restarts' : 'starts'}`;
   const afterwards = systems.length === 1 && systems[0].Oem.KubeVirt.BootsAfterImage;
@@ -49,13 +56,14 @@ function propose(image, systems, subject) {
     question: { title: `Boot ${subject} from this ISO?`, action: 'Boot' },
     subtitle: el('code', {}, image.Image),
     content,
-    post: (system, Oem) => ({
+    change: (system, accepted) => ({
+      method: 'POST',
       uri: `${systemUri(stableId(system))}/Actions/Oem/KubeVirt.BootImage`,
       body: {
         ...image,
-        ResetType: resetType(system, force.checked),
-        OverwriteData: needsConsent(system, 'DataOverwritten'), // the user has ticked the box in that risk
-        Oem,
+        ResetType: resetType(system, accepted, force.checked),
+        OverwriteData: accepted.includes('DataOverwritten'),
+        Oem: oemParameter(accepted),
       },
     }),
   };
@@ -72,12 +80,16 @@ function forceOption(box) {
   );
 }
 
-/** "On" is refused if the VM has started since the user was asked. @param {System} system @param {boolean} force */
-function resetType(system, force) {
-  if (system.PowerState === 'Off') return 'On';
+/**
+ * "On" is refused if the VM has started since it was read. The refusal then has the risk GuestRunning.
+ * @param {System} system @param {string[]} riskIds @param {boolean} force
+ */
+function resetType(system, riskIds, force) {
+  const wasOff = system.PowerState === 'Off';
+  if (wasOff && !riskIds.includes('GuestRunning')) return 'On';
   const isPassedOver = system.Oem.KubeVirt.ImageBoot?.State === 'PassedOver';
   const isInFirmware = isPassedOver && !needsConsent(system, 'DataOverwritten');
   const runsGuest = hasGuest(system) && system.PowerState !== 'Paused' && !isInFirmware;
-  const canShutDown = system.PowerState === null || runsGuest;
+  const canShutDown = wasOff || system.PowerState === null || runsGuest;
   return canShutDown && !force ? 'GracefulRestart' : 'ForceRestart';
 }

@@ -1,5 +1,5 @@
 // One system with its media and tasks, kept current for the system page.
-import { confirmAction } from './action.js';
+import { runAction } from './action.js';
 import { ApiError, hasStatus, request } from './api.js';
 import { refresher } from './live.js';
 import {
@@ -130,25 +130,22 @@ export class Machine {
     else if (hasFailed) this.reports.push({ ...outcome, task: task.Id });
   }
 
-  /** Performs an action if the user confirms it. @param {import('./action.js').Action} action @param {AbortSignal} signal */
+  /**
+   * Performs an action if the user confirms it, and resolves to whether the server has accepted it.
+   * @param {import('./action.js').Action} action @param {AbortSignal} signal
+   */
   async act(action, signal) {
+    let isAccepted = false;
     try {
-      const [post] = await confirmAction(action, [this.#id], signal);
-      if (post) await this.perform(action.name, 'POST', post.uri, post.body);
+      await runAction(action, [this.#id], signal, async ({ method, uri, body }) => {
+        const error = await this.perform(action.name, method, uri, body);
+        isAccepted = !error;
+        return error;
+      });
     } catch (error) {
       this.#reportNotSent(action.name, error);
     }
-  }
-
-  /** Returns whether the system may be changed, and otherwise tells the user why not. @param {string} name */
-  checkChange(name) {
-    try {
-      requireRisks(this.snapshot?.system);
-      return true;
-    } catch (error) {
-      this.#reportNotSent(name, error);
-      return false;
-    }
+    return isAccepted;
   }
 
   /** @param {string} name @param {unknown} error */
@@ -158,11 +155,17 @@ export class Machine {
   }
 
   /**
-   * Sends a request of the user, reports its outcome, and resolves to its success.
+   * Sends a request of the user, reports its outcome, and resolves to its error, or to null.
    * @param {string} name @param {string} method @param {string} uri @param {object} [body]
    */
   async perform(name, method, uri, body) {
-    if (!this.checkChange(name)) return false;
+    try {
+      requireRisks(this.snapshot?.system);
+    } catch (error) {
+      this.#reportNotSent(name, error);
+      return error;
+    }
+    let failure = null;
     /** @type {Report} */
     const report = { severity: 'OK', text: `${name}: sending…` };
     this.reports = [report];
@@ -176,12 +179,13 @@ export class Machine {
       report.details = warningsOf(response);
       if (report.severity === 'OK') report.text = `${name}: accepted.`; // its task may have failed already
     } catch (error) {
+      failure = error;
       Object.assign(report, { severity: 'Critical', text: `${name} failed. ${errorText(error)}`, task: undefined });
     }
     if (isProblem(report) && !this.reports.includes(report)) this.reports.push(report); // it was dismissed too early
     this.#onUpdate();
     this.refresh();
-    return report.severity === 'OK';
+    return failure;
   }
 
   dismissReports() {

@@ -1,23 +1,28 @@
 // The virtual media devices: insert and eject, without a restart.
-import { confirm } from './dialog.js';
 import { el } from './dom.js';
 import { imageFields } from './image.js';
 import { stableId, systemUri } from './redfish.js';
-import { riskNotices, risksOf } from './risk.js';
+import { oemParameter, risksOf } from './risk.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./machine.js').Machine} Machine */
+/** @typedef {import('./redfish.js').System} System */
 
 /** @param {string} device */
 const contentOf = (device) => (device === 'Cd' ? 'the ISO' : 'the disk image');
 
 /** @param {import('./redfish.js').Medium} medium @param {Machine} machine @param {AbortSignal} signal */
 export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, signal) {
+  // A button outlasts this rendering, so it looks the medium up when it is pressed.
+  function insert() {
+    const medium = machine.snapshot?.media.find((other) => other.Id === Id);
+    return medium && machine.act(insertAction(medium), signal);
+  }
   /** @param {string} text @param {string} label @param {() => unknown} onclick */
   const button = (text, label, onclick) =>
     el('button', { type: 'button', 'aria-label': label, 'data-key': text, onclick }, text);
   const buttons = [
-    button('Insert', `Insert into ${Name}`, () => insert(Id, machine, signal)),
+    button('Insert', `Insert into ${Name}`, insert),
     Image && button('Eject', `Eject ${Name}`, () => machine.act(ejectAction(Id, Name), signal)),
   ];
   const inserted = Status.State === 'Starting' ? ui.state('Importing', 'busy') : ui.state('Inserted', 'ok');
@@ -32,32 +37,40 @@ export function mediaDevice({ Id, Name, Image, Inserted, Status }, machine, sign
   );
 }
 
-/** @param {string} device @param {Machine} machine @param {AbortSignal} signal */
-async function insert(device, machine, signal) {
-  const medium = machine.snapshot?.media.find(({ Id }) => Id === device);
-  if (!machine.snapshot || !medium || !machine.checkChange('Insert')) return;
-  const risks = device === 'Cd' ? risksOf('Insert', [machine.snapshot.system]) : [];
+/** Only the CD can be booted, so the other devices have no risks. @param {string} action @param {string} device */
+const mediaRisks = (action, device) => (/** @type {System[]} */ systems) =>
+  risksOf(device === 'Cd' ? action : '', systems);
+
+/** @param {System} system @param {string} device @param {string} action */
+const actionUri = (system, device, action) =>
+  `${systemUri(stableId(system))}/VirtualMedia/${device}/Actions/VirtualMedia.${action}`;
+
+/** @param {import('./redfish.js').Medium} medium @returns {import('./action.js').Action} */
+function insertAction(medium) {
+  const device = medium.Id;
   const image = imageFields({ autofocus: true, label: device === 'Cd' ? 'ISO URL' : 'Disk image URL' });
   image.setDevice(medium);
-  const content = [
-    el(
-      'p',
-      {},
-      `The cluster downloads ${contentOf(device)} and inserts it. The VM is not restarted. If it can see the change only after a restart, the Boot tab will say so.`,
-    ),
-    medium.Inserted && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
-    risks.length > 0 && ui.notice('Warning', 'The VM will boot this ISO the next time that it starts.'),
-    ...image.fields,
-    riskNotices(risks, false),
-  ];
-  if (!(await confirm({ title: `Insert into the ${medium.Name}`, action: 'Insert', signal }, content))) return;
-  const body = { ...image.read(), Oem: { KubeVirt: { Replace: medium.Inserted } } }; // only what the dialog has announced
-  await machine.perform(
-    'Insert',
-    'POST',
-    `${machine.uri}/VirtualMedia/${device}/Actions/VirtualMedia.InsertMedia`,
-    body,
-  );
+  const effect = `The cluster downloads ${contentOf(device)} and inserts it. The VM is not restarted. If it can see the change only after a restart, the Boot tab will say so.`;
+  const Replace = medium.Inserted; // only what the dialog has announced
+  return {
+    name: 'Insert',
+    risks: mediaRisks('Insert', device),
+    propose: (_systems, _subject, risks) => ({
+      question: { title: `Insert into the ${medium.Name}`, action: 'Insert' },
+      content: [
+        el('p', {}, effect),
+        Replace && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
+        risks.some(({ Id }) => Id === 'DataOverwritten') &&
+          ui.notice('Warning', 'The VM will boot this ISO the next time that it starts.'),
+        ...image.fields,
+      ],
+      change: (system, accepted) => ({
+        method: 'POST',
+        uri: actionUri(system, device, 'InsertMedia'),
+        body: { ...image.read(), Oem: oemParameter(accepted, { Replace }) },
+      }),
+    }),
+  };
 }
 
 /** @param {string} device @param {string} name @returns {import('./action.js').Action} */
@@ -68,13 +81,14 @@ export function ejectAction(device, name) {
     (device === 'Cd' ? ' A “Boot from ISO” that has not finished is cancelled too.' : '');
   return {
     name: 'Eject',
-    kind: device === 'Cd' ? 'Eject' : undefined,
+    risks: mediaRisks('Eject', device),
     propose: (_, subject) => ({
       question: { title: `Eject the ${name} of ${subject}?`, action: 'Eject' },
       content: [el('p', {}, effect)],
-      post: (system) => ({
-        uri: `${systemUri(stableId(system))}/VirtualMedia/${device}/Actions/VirtualMedia.EjectMedia`,
-        body: {},
+      change: (system, accepted) => ({
+        method: 'POST',
+        uri: actionUri(system, device, 'EjectMedia'),
+        body: { Oem: oemParameter(accepted) },
       }),
     }),
   };

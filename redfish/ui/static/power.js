@@ -2,6 +2,7 @@
 import { el } from './dom.js';
 import { menu } from './menu.js';
 import { stableId, systemUri } from './redfish.js';
+import { oemParameter, risksOf } from './risk.js';
 
 /**
  * Each ResetType that is offered, with the power states in which it makes sense. Null is an unknown state.
@@ -53,18 +54,18 @@ export const resets = [
 const usualTypes = ['On', 'Resume', 'GracefulShutdown'];
 
 /** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
-export function resetAction({ type, label, kind, effect }) {
+export function resetAction({ type, label, kind = '', effect }) {
   const isForced = type.startsWith('Force');
   return {
     name: label,
-    kind,
-    isForced,
+    risks: (systems) => risksOf(kind, systems).filter(({ Id }) => !(isForced && Id === 'ShutdownSkipped')),
     propose: (_, subject) => ({
       question: { title: `${label} ${subject}?`, action: label, danger: isForced },
       content: [el('p', {}, effect)],
-      post: (system, Oem) => ({
+      change: (system, accepted) => ({
+        method: 'POST',
         uri: `${systemUri(stableId(system))}/Actions/ComputerSystem.Reset`,
-        body: { ResetType: type, Oem },
+        body: { ResetType: type, Oem: oemParameter(accepted) },
       }),
     }),
   };

@@ -5,7 +5,7 @@ import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').System} System */
 /** @typedef {import('./redfish.js').Risk} Risk */
-/** A risk of the system with that stable ID. @typedef {Risk & {system: string}} Found */
+/** A risk, and the system that has it. @typedef {Risk & {system: System}} Found */
 
 /**
  * Returns the system's risks, or throws. Every change passes through here: a missing list is not an empty one, and no
@@ -37,7 +37,7 @@ export function risksOf(action, systems) {
     return requireRisks(system)
       .filter(({ Actions }) => Actions.includes(action))
       .filter(({ Id, MinSystems = 0 }) => siblings.filter((other) => hasRisk(other, Id)).length >= MinSystems)
-      .map((risk) => ({ ...risk, system: stableId(system) }));
+      .map((risk) => ({ ...risk, system }));
   });
 }
 
@@ -45,26 +45,23 @@ export function risksOf(action, systems) {
 export function overrideRisks(target, system) {
   return requireRisks(system)
     .filter(({ OverrideTargets = [] }) => OverrideTargets.includes(target))
-    .map((risk) => ({ ...risk, system: stableId(system) }));
+    .map((risk) => ({ ...risk, system }));
 }
 
-/** Returns the parameter Oem for a system, once the user has ticked every box. @param {Found[]} shown @param {System} system */
+/**
+ * Returns the IDs that the user has accepted for a system by ticking every box. The loss of quorum is accepted for a
+ * control plane: a member that did not have this risk gains it when the others go down.
+ * @param {Found[]} shown @param {System} system
+ */
 export function acceptedRisks(shown, system) {
-  const accepted = shown.filter((risk) => risk.Consent && risk.system === stableId(system));
-  return { KubeVirt: { AcceptedRisks: distinct(accepted.map((risk) => risk.Id)) } };
+  const concernsSystem = (/** @type {Found} */ risk) =>
+    risk.Id === 'QuorumLoss' ? groupOf(risk.system) === groupOf(system) : risk.system === system;
+  return distinct(shown.filter((risk) => risk.Consent && concernsSystem(risk)).map((risk) => risk.Id));
 }
 
-/** @param {Found[]} current @param {Found[]} shown */
-export function hasNewRisk(current, shown) {
-  return current.some((risk) => !shown.some((other) => covers(other, risk)));
-}
-
-/** @param {Found} shown @param {Found} risk */
-function covers(shown, risk) {
-  const isSameRisk = shown.Id === risk.Id && shown.system === risk.system && shown.Consent === risk.Consent;
-  // The user accepts a message, and a new one may name another disk.
-  const needsNewConsent = Boolean(risk.Consent) && shown.Message !== risk.Message;
-  return isSameRisk && !needsNewConsent;
+/** Returns the parameter Oem of a change. @param {string[]} AcceptedRisks @param {object} [others] */
+export function oemParameter(AcceptedRisks, others) {
+  return { KubeVirt: { ...others, AcceptedRisks } };
 }
 
 /**
@@ -90,7 +87,7 @@ export function riskNotices(risks, withNames) {
 function paragraphs(risks, withNames) {
   const textOf = (/** @type {Found} */ { Message, Resolution = '' }) => `${Message} ${Resolution}`.trim();
   return distinct(risks.map(textOf)).map((text) => {
-    const systems = risks.filter((risk) => textOf(risk) === text).map((risk) => risk.system);
+    const systems = risks.filter((risk) => textOf(risk) === text).map((risk) => stableId(risk.system));
     return el('p', {}, withNames && `${systems.join(', ')}: `, text);
   });
 }

@@ -1,5 +1,5 @@
 // The systems that are ticked in the list, and the actions on all of them.
-import { confirmAction } from './action.js';
+import { runAction } from './action.js';
 import { request } from './api.js';
 import { confirm } from './dialog.js';
 import { el, render } from './dom.js';
@@ -12,6 +12,10 @@ import * as ui from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
 /** @typedef {import('./action.js').Action} Action */
+/**
+ * The outcome of the last request to each system, by stable ID.
+ * @typedef {Map<string, {isAccepted: boolean, details: import('./machine.js').Report[]}>} Outcomes
+ */
 
 export class Selection {
   #bar = el('fieldset', { class: 'card toolbar', 'aria-label': 'Selected systems', hidden: true });
@@ -94,10 +98,13 @@ export class Selection {
   async #run(action, systems) {
     if (this.#isBusy) return;
     this.#isBusy = true;
+    /** @type {Outcomes} */
+    const outcomes = new Map();
     try {
-      const ids = systems.map(stableId);
-      const posts = await confirmAction(action, ids, this.#signal);
-      if (posts.length > 0) await this.#send(action.name, ids, posts);
+      await runAction(action, systems.map(stableId), this.#signal, (change) =>
+        this.#send(action.name, change, outcomes),
+      );
+      if (outcomes.size > 0) this.#reportOutcomes(action.name, outcomes);
     } catch (error) {
       this.#report({ severity: 'Critical', text: `${action.name} was not sent. ${ui.errorText(error)}` });
     }
@@ -106,30 +113,31 @@ export class Selection {
   }
 
   /**
-   * Sends one request after the other, so that the server judges each member with the previous ones already down.
-   * @param {string} name @param {string[]} ids @param {import('./action.js').Confirmed[]} posts
+   * Records the outcome of one request, and resolves to its error, or to null.
+   * @param {string} name @param {import('./action.js').Confirmed} change @param {Outcomes} outcomes
    */
-  async #send(name, ids, posts) {
-    /** @type {import('./machine.js').Report[]} */
-    const details = [];
-    let accepted = 0;
+  async #send(name, { method, uri, body, system }, outcomes) {
+    const id = stableId(system);
     this.#bar.disabled = true;
-    for (const [index, id] of ids.entries()) {
-      this.#report({ severity: 'OK', text: `${name}: sending to ${id}…`, details });
-      try {
-        const response = await request('POST', posts[index].uri, posts[index].body);
-        const warnings = [...warningsOf(response), ...(await readNewWarnings(posts[index].system))];
-        details.push(...warnings.map(({ severity, text }) => ({ severity, text: `${id}: ${text}` })));
-        accepted++;
-      } catch (error) {
-        details.push({ severity: 'Critical', text: `${name} failed for ${id}. ${ui.errorText(error)}` });
-      }
+    this.#report({ severity: 'OK', text: `${name}: sending to ${id}…`, details: detailsOf(outcomes) });
+    try {
+      const response = await request(method, uri, body);
+      const warnings = [...warningsOf(response), ...(await readNewWarnings(system))];
+      const details = warnings.map(({ severity, text }) => ({ severity, text: `${id}: ${text}` }));
+      outcomes.set(id, { isAccepted: true, details });
+      return null;
+    } catch (error) {
+      const text = `${name} failed for ${id}. ${ui.errorText(error)}`;
+      outcomes.set(id, { isAccepted: false, details: [{ severity: 'Critical', text }] });
+      return error;
     }
-    this.#report({
-      severity: 'OK',
-      text: `${name}: accepted for ${accepted} of ${ui.systemCount(ids.length)}.`,
-      details,
-    });
+  }
+
+  /** @param {string} name @param {Outcomes} outcomes */
+  #reportOutcomes(name, outcomes) {
+    const accepted = [...outcomes.values()].filter(({ isAccepted }) => isAccepted).length;
+    const text = `${name}: accepted for ${accepted} of ${ui.systemCount(outcomes.size)}.`;
+    this.#report({ severity: 'OK', text, details: detailsOf(outcomes) });
   }
 
   /** @param {import('./machine.js').Report} report */
@@ -139,6 +147,11 @@ export class Selection {
       ui.reportNotice(report, () => render(this.#results)),
     );
   }
+}
+
+/** @param {Outcomes} outcomes */
+function detailsOf(outcomes) {
+  return [...outcomes.values()].flatMap(({ details }) => details);
 }
 
 /** Returns a checkbox that ticks the systems of some rows. @param {string} label @param {{system: Summary}[]} rows */
