@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
@@ -25,6 +26,8 @@ type StatusError struct {
 	// Remedy follows Message if the server has identified one. A caller may replace it with the same in its own terms.
 	RemedyID remedy.ID
 	Remedy   string
+	// Risks are those that the request has not accepted, if the server has listed them. Their texts are as it sent them.
+	Risks []risk.Risk
 	// isRefusal is true if Message says all about a request that is invalid or comes at the wrong time.
 	isRefusal bool
 }
@@ -62,6 +65,7 @@ func (c *Client) statusError(response *http.Response) error {
 	if info := body.Error.Info; len(info) > 0 && info[0].Oem.KubeVirt.Detail != "" {
 		own := info[0].Oem.KubeVirt
 		err.Message, err.Remedy, err.RemedyID = text.Printable(own.Detail), text.Printable(own.Remedy), own.RemedyID
+		err.Risks = own.Risks
 		err.isRefusal = err.Status == http.StatusBadRequest || err.Status == http.StatusConflict
 	}
 	if err.Status == http.StatusBadRequest && code == "" && !c.service.UsesTLS() {

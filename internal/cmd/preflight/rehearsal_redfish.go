@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -80,11 +81,14 @@ func reset(resetType redfish.ResetType) request {
 
 var eject = request{http.MethodPost, ejectPath, object{}}
 
-// send repeats a request after a transient failure, as Ironic does.
+// send repeats a request after a transient failure, as Ironic does. It accepts every risk, because the VM exists only to
+// be booted, interrupted and deleted.
 func (r *rehearsal) send(ctx context.Context, requests ...request) error {
 	for _, q := range requests {
+		body := maps.Clone(q.body)
+		body["Oem"] = oem.Accepting(risk.All())
 		err := r.wait().Retry(ctx, func(ctx context.Context) error {
-			return r.session.Send(ctx, q.method, r.address.Path()+q.path, q.body, nil)
+			return r.session.Send(ctx, q.method, r.address.Path()+q.path, body, nil)
 		})
 		if err != nil {
 			return err

@@ -118,8 +118,9 @@ func (b targetBMC) readSystemAndImage(ctx context.Context) (system computerSyste
 	return system, drive.Image, nil
 }
 
-func (b targetBMC) ejectMedia(ctx context.Context) error {
-	return b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", object{}, nil)
+func (b targetBMC) ejectMedia(ctx context.Context, accepted consent) error {
+	body := object{"Oem": accepted.oem()}
+	return withFlags(b.client.Send(ctx, http.MethodPost, b.drivePath()+"/Actions/VirtualMedia.EjectMedia", body, nil))
 }
 
 func (b targetBMC) reset(ctx context.Context, resetType redfish.ResetType, accepted consent) (response actionResult, err error) {

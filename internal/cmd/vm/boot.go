@@ -108,6 +108,7 @@ func (b *bootOperation) repeatsInstaller() bool {
 }
 
 func (b *bootOperation) run(ctx context.Context) error {
+	b.request.accept(b.accepted) // which now includes the user's answer
 	if b.mustAnnotate() {
 		return b.withDiskFirst(ctx, b.bootImage)
 	}
@@ -182,8 +183,5 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState,
 
 // predatesStart reports whether the system comes from a replica that has yet to see the new guest run.
 func (b *bootOperation) predatesStart(system computerSystem) bool {
-	vmi := system.Oem.KubeVirt.InstanceUID
-	// A VMI that was still starting may belong to this boot, if the command has joined a task that was under way.
-	isPreviousGuest := vmi != "" && vmi == b.before.Oem.KubeVirt.InstanceUID && b.before.PowerState != redfish.PowerPoweringOn
-	return isPreviousGuest || system.PowerState == redfish.PowerPoweringOn
+	return b.showsPreviousGuest(system) || system.PowerState == redfish.PowerPoweringOn
 }

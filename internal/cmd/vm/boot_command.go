@@ -26,7 +26,8 @@ ISO.
 An installer can overwrite disks, and a running VM must have its power cut to
 boot the ISO. So if a VM is running, or its disks may contain data, the command
 lists the risks and asks whether to continue. Without a terminal, it refuses
-unless you name the risks in --accept-risk.
+unless you name the risks in --accept-risk. If another such risk comes up before
+the ISO has been imported, the boot fails for that VM and leaves it as it is.
 
 Press Ctrl-C to cancel the boot. When --timeout passes, the command only stops
 waiting and the boot goes on, unless a local file is still being uploaded.`

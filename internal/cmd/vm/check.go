@@ -12,36 +12,35 @@ import (
 )
 
 // checkAll fails unless the change may be sent to every VM. If nothing but consent is lacking, it asks for that where it
-// can. It then checks again, because the VMs may have changed while the user thought about it.
+// can. The server refuses a request for a VM that gains another risk after that.
 func checkAll(ctx context.Context, trackers []*tracker, c change, lines *log.Logger) error {
 	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
 		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
 			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
 		}
 	}
-	for {
-		failed, err := checkOnce(ctx, trackers, c)
-		if err != nil {
-			return err
-		}
-		printFindings(trackers, lines)
-		if failed != "" {
-			return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
-		}
-		if !slices.ContainsFunc(trackers, func(t *tracker) bool { return len(t.unaccepted) > 0 }) {
-			return nil
-		}
-		if err := askForConsent(ctx, trackers, c.ask); err != nil {
-			return err
-		}
+	failed, err := checkEach(ctx, trackers, c, lines)
+	if err != nil {
+		return err
 	}
+	printFindings(trackers, lines)
+	if failed != "" {
+		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)
+	}
+	if slices.ContainsFunc(trackers, func(t *tracker) bool { return len(t.unaccepted) > 0 }) {
+		return askForConsent(ctx, trackers, c.ask)
+	}
+	return nil
 }
 
-// checkOnce reads all systems before it judges any, because some risks come only from acting on several.
-func checkOnce(ctx context.Context, trackers []*tracker, c change) (failed string, err error) {
+// checkEach reads all systems before it judges any, because some risks come only from acting on several.
+func checkEach(ctx context.Context, trackers []*tracker, c change, lines *log.Logger) (failed string, err error) {
 	failed = runAll(trackers, func(t *tracker) error { return t.tryBriefly(ctx, t.readBefore) })
 	if failed != "" {
 		return failed, nil
+	}
+	for _, line := range c.accepted.describeUnknown(publishedRisks(trackers)) {
+		lines.Print("warning: " + line)
 	}
 	if c.confirm != nil {
 		if c.accepted, err = c.confirm(c.action, trackers); err != nil {
@@ -49,9 +48,16 @@ func checkOnce(ctx context.Context, trackers []*tracker, c change) (failed strin
 		}
 	}
 	return runAll(trackers, func(t *tracker) error {
-		t.accepted = slices.Concat(c.accepted, t.agreed)
+		t.accepted = c.accepted
 		return t.checkChange(ctx, c, t.risksOf(c.action, trackers))
 	}), nil
+}
+
+func publishedRisks(trackers []*tracker) (risks []risk.Risk) {
+	for _, t := range trackers {
+		risks = append(risks, t.before.Oem.KubeVirt.Risks...)
+	}
+	return risks
 }
 
 // tryBriefly is for the checks, which are the first contact with the BMC.

@@ -39,22 +39,6 @@ func TestOnATerminalOnlyYesAcceptsTheRisks(t *testing.T) {
 	require.Equal(t, 2, strings.Count(out, ": Off\n"))
 }
 
-func TestRiskThatArisesWhileTheUserThinksIsAskedAgain(t *testing.T) {
-	s := newTestEnv(t, passThrough)
-	s.markUsed(t, 0)
-	answers := []string{"y", "n"}
-	questions := s.answerWith(func() (answer string) {
-		s.markUsed(t, 1)
-		answer, answers = answers[0], answers[1:]
-		return answer
-	})
-	require.Contains(t, s.boot(t, "prod"), "nothing was changed")
-	require.Len(t, *questions, 2)
-	require.Regexp(t, ":\n  prod-0: The disks may contain data", (*questions)[0])
-	require.Regexp(t, ":\n  prod-1: The disks may contain data", (*questions)[1])
-	require.Zero(t, s.writes.Load())
-}
-
 func TestAnswerReachesTheServerAsConsentToOverwrite(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	s.markUsed(t, 0)

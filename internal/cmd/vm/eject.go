@@ -28,22 +28,20 @@ type ejectOperation struct {
 
 func (e *ejectOperation) check(ctx context.Context, risks []risk.Risk) ([]risk.Risk, error) {
 	drive, err := e.getDrive(ctx)
-	if e.inserted = drive.Inserted; !e.inserted {
-		return nil, err
-	}
-	return risks, nil
+	e.inserted = drive.Inserted
+	return risks, err
 }
 
 // run also ejects from an empty drive, which clears a failed import.
 func (e *ejectOperation) run(ctx context.Context) error {
 	// The override goes first: without the image, it would select the VM's own CD-ROMs.
 	if boot := e.before.Boot; boot.isArmed() && (e.clearAny || boot.targetsCD()) {
-		if err := e.retry(ctx, e.clearBootOverride); err != nil {
+		if err := e.retry(ctx, func(ctx context.Context) error { return e.clearBootOverride(ctx, e.accepted) }); err != nil {
 			return err
 		}
 		e.report("cleared the boot override")
 	}
-	if err := e.retry(ctx, e.ejectMedia); err != nil {
+	if err := e.retry(ctx, func(ctx context.Context) error { return e.ejectMedia(ctx, e.accepted) }); err != nil {
 		return err
 	}
 	if e.inserted {
@@ -81,9 +79,9 @@ func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
 	return nil
 }
 
-func (b targetBMC) clearBootOverride(ctx context.Context) error {
+func (b targetBMC) clearBootOverride(ctx context.Context, accepted consent) error {
 	boot := object{"BootSourceOverrideEnabled": redfish.BootDisabled, "BootSourceOverrideTarget": redfish.BootNone}
-	return b.client.Send(ctx, http.MethodPatch, b.systemPath(), object{"Boot": boot}, nil)
+	return withFlags(b.client.Send(ctx, http.MethodPatch, b.systemPath(), object{"Boot": boot, "Oem": accepted.oem()}, nil))
 }
 
 // bootOverride is a system's property Boot.

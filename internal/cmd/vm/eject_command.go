@@ -16,7 +16,8 @@ before its disks, that is cleared too.
 
 An installer may fail if it loses its ISO. So if a VM may still be installing,
 the command asks whether to continue. Without a terminal, it refuses unless you
-name the risk in --accept-risk.`
+name the risk in --accept-risk. It also fails for a VM whose installer starts
+after that check.`
 
 // NewEjectCommand returns the command eject.
 func NewEjectCommand(factory cmdutil.Factory) *cobra.Command {

@@ -304,7 +304,7 @@ func (s *testEnv) runUntil(ctx context.Context, t *testing.T, line, text string)
 	defer cancel()
 	f := cmdutil.Factory{Connect: s.connect, Ask: s.ask, Env: func(name string) (string, bool) { return s.environment[name], s.environment[name] != "" }}
 	root := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
-	root.AddCommand(NewBootCommand(f), NewPowerCommand(f), NewEjectCommand(f), list.NewCommand(f), newCheckCommand(f))
+	root.AddCommand(NewBootCommand(f), NewPowerCommand(f), NewEjectCommand(f), list.NewCommand(f), newCheckCommand(f), newInstallCommand(f))
 	var out strings.Builder
 	root.SetOut(cancelOn{text, &out, cancel})
 	s.stderr.Reset()
@@ -327,6 +327,16 @@ func newCheckCommand(f cmdutil.Factory) *cobra.Command {
 		unchecked, err := installer.Check(ctx, cmd, c, MemberKey{ControlPlane: "prod", Name: "prod-0"})
 		cmd.Print(unchecked)
 		return err
+	}})
+}
+
+// newInstallCommand runs the boot that ends the replacement of prod-0.
+func newInstallCommand(f cmdutil.Factory) *cobra.Command {
+	cmd := &cobra.Command{Use: "install"}
+	installer := NewInstaller(f, cmd)
+	cmd.Args = func(*cobra.Command, []string) error { return installer.Validate(cmd) }
+	return f.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
+		return installer.Boot(ctx, cmd, c, MemberKey{ControlPlane: "prod", Name: "prod-0"})
 	}})
 }
 

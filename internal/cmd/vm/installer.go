@@ -62,6 +62,9 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 		return "", err
 	}
 	defer image.close()
+	for _, line := range i.flags.accepted.describeUnknown(nil) {
+		cmd.Println("warning: " + line)
+	}
 	unchecked, err = vms[0].checkSuccessor(ctx, image)
 	if unchecked != "" && !i.flags.accepted.covers(imageUnchecked) {
 		return "", fmt.Errorf("--iso: %s Correct the URL or give a local file; to go ahead anyway, use %s", unchecked, acceptFlag(imageUnchecked))
@@ -77,7 +80,8 @@ func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string
 	if err != nil {
 		return "", fmt.Errorf("member %s: %w", t.Name, err)
 	}
-	request, err := newBootRequest(system, i, consent{}.with(risk.DataOverwritten))
+	// The old VM's risks say nothing about the new one, and a dry run changes nothing.
+	request, err := newBootRequest(system, i, consent{}.with(risk.DataOverwritten).withAll(system.Oem.KubeVirt.Risks))
 	if err != nil {
 		return "", err
 	}
@@ -120,7 +124,8 @@ func (i *Installer) Boot(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 	if err != nil {
 		return err
 	}
-	i.flags.accepted = i.flags.accepted.with(risk.DataOverwritten)
+	// The old disks are gone, so a refusal would only leave the member down, and a repeated installer finds nothing to destroy.
+	i.flags.accepted = i.flags.accepted.with(risk.DataOverwritten).with(risk.InstallerRepeats)
 	return i.flags.boot(ctx, cmd, c, vms)
 }
 

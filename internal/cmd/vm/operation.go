@@ -51,7 +51,7 @@ type change struct {
 // permission is how the user consents to the risks of a change.
 type permission struct {
 	accepted consent
-	// confirm, if set, takes the place of accepted.
+	// confirm, if set, may add to accepted.
 	confirm confirmation
 	// ask is nil if nobody can answer a question.
 	ask cmdutil.Asker
@@ -113,11 +113,12 @@ type tracker struct {
 	// findings are the lines of the checks, of which the first printedFindings have been printed.
 	findings        []string
 	printedFindings int
-	// accepted is all consent for this VM, of which agreed is the user's answers. unaccepted are the risks that lack it.
-	accepted, agreed consent
-	unaccepted       []risk.Risk
-	// before is the system as the checks have seen it, with its risks.
-	before computerSystem
+	// accepted is the consent that every request for this VM carries. unaccepted are the risks to ask the user about.
+	accepted   consent
+	unaccepted []risk.Risk
+	// before is the system before the change. It is stale once the user has been asked, which can take any time.
+	before  computerSystem
+	isStale bool
 	// isUnchecked is true if a check could not be made.
 	isUnchecked bool
 	// outlook says what the VM will do after the change, or is "".
@@ -128,6 +129,11 @@ type tracker struct {
 
 // perform runs the operation, and then prints the warnings that the system has gained.
 func (t *tracker) perform(ctx context.Context) error {
+	if t.isStale { // an operation must know which guest and which boot override it ends
+		if err := t.retry(ctx, t.readBefore); err != nil {
+			return err
+		}
+	}
 	if err := t.operation.run(ctx); err != nil {
 		return err
 	}
@@ -186,4 +192,13 @@ func (t *tracker) pollSystem(ctx context.Context, judge func(computerSystem) (do
 		}
 		return judge(system)
 	})
+}
+
+// showsPreviousGuest reports whether the system's guest is one that a restart ends. A VMI that was still starting may be the
+// result of the change, if the command has joined a start that was pending. If not, it shows as shutting down.
+func (t *tracker) showsPreviousGuest(system computerSystem) bool {
+	vmi := system.Oem.KubeVirt.InstanceUID
+	isSameVMI := vmi != "" && vmi == t.before.Oem.KubeVirt.InstanceUID
+	wasStarting := t.before.PowerState == redfish.PowerPoweringOn
+	return isSameVMI && !wasStarting || system.Oem.KubeVirt.Has(risk.ShuttingDown)
 }

@@ -63,24 +63,30 @@ func (r *resetOperation) run(ctx context.Context) error {
 }
 
 func (r *resetOperation) wait(ctx context.Context) error {
-	stopping := r.resetType == redfish.ResetForceOff || r.resetType == redfish.ResetGracefulShutdown
-	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
-	replacesGuest := r.resetType != redfish.ResetOn || r.before.Oem.KubeVirt.Has(risk.ShuttingDown)
-	oldGuest := replacesGuest && r.before.PowerState == redfish.PowerOn
 	return r.pollSystem(ctx, func(system computerSystem) (bool, error) {
-		on := system.PowerState == redfish.PowerOn
-		off := system.PowerState == redfish.PowerOff
-		oldGuest = oldGuest && on && system.Oem.KubeVirt.InstanceUID == r.before.Oem.KubeVirt.InstanceUID
-		if stopping && off || !stopping && on && !oldGuest {
+		if r.hasTakenEffect(system) {
 			r.report(string(system.PowerState))
 			return true, nil
 		}
-		if off {
+		if system.PowerState == redfish.PowerOff {
 			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
 		}
 		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
 		return false, nil
 	})
+}
+
+func (r *resetOperation) hasTakenEffect(system computerSystem) bool {
+	action := resetActions[r.resetType]
+	if action == risk.Stop {
+		return system.PowerState == redfish.PowerOff
+	}
+	if system.PowerState != redfish.PowerOn {
+		return false
+	}
+	// A system stays On until its guest has stopped, also if a restart or a power-on waits for that.
+	replacesGuest := action == risk.Restart || r.before.Oem.KubeVirt.Has(risk.ShuttingDown)
+	return !replacesGuest || !r.showsPreviousGuest(system)
 }
 
 // power is Unknown while the BMC has no connection to the cluster.

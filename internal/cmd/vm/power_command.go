@@ -45,7 +45,8 @@ you.
 A control plane works only while a majority of its VMs, the quorum, is up. If
 the action would break quorum, or could destroy the data on a disk, the command
 lists the risks and asks whether to continue. Without a terminal, it refuses
-unless you name the risks in --accept-risk.`
+unless you name the risks in --accept-risk. The action fails for a VM that gains
+another such risk before the server acts.`
 
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
@@ -92,7 +93,7 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 	if f.force {
 		resetType = resetTypes[f.action].forced
 	}
-	return vms.power(ctx, out, resetType, permission{confirm: f.confirmSelection, ask: f.ask})
+	return vms.power(ctx, out, resetType, permission{accepted: f.accepted, confirm: f.confirmSelection, ask: f.ask})
 }
 
 // confirmSelection requires --all where a selector may have matched more than the user meant. Only those who select

@@ -135,7 +135,7 @@ func TestMemberThatGoesDownAfterTheChecksIsNotAccepted(t *testing.T) {
 	})
 	s.makeHealthy(t, "Refuse")
 	isHealthy.Store(true)
-	require.Regexp(t, "no quorum.*accept", s.run(t, "power off vm/prod-0 --force"))
+	require.Regexp(t, "no quorum.*use --accept-risk QuorumLoss", s.run(t, "power off vm/prod-0 --force"))
 }
 
 func TestRestartsInALoopTakeDownOnlyOneUnmanagedMember(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 const firmwareField = "spec.template.spec.domain.firmware.bootloader"
@@ -21,7 +22,7 @@ var remedies = map[remedy.ID]string{
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
 	remedy.OverwriteData:     "To go ahead anyway, use " + acceptFlag(risk.DataOverwritten) + ".",
-	remedy.AcceptRisks:       "To go ahead anyway, repeat the command, which then says how to accept each risk.",
+	remedy.AcceptRisks:       "To go ahead anyway, repeat the command, which then asks you, or names the IDs for --accept-risk.",
 	remedy.Restart:           restartRemedy,
 	remedy.ForceRestart:      restartRemedy,
 	remedy.UseBIOS:           "Use an ISO for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
@@ -30,7 +31,13 @@ var remedies = map[remedy.ID]string{
 
 // withFlags makes a refusal of the server name flags instead of parameters. It returns err.
 func withFlags(err error) error {
-	if refusal, ok := errors.AsType[*bmc.StatusError](err); ok && remedies[refusal.RemedyID] != "" {
+	refusal, ok := errors.AsType[*bmc.StatusError](err)
+	if !ok {
+		return err
+	}
+	if len(refusal.Risks) > 0 {
+		refusal.Remedy = text.Printable("To go ahead anyway, use " + acceptFlag(idsOf(refusal.Risks)...) + ".")
+	} else if remedies[refusal.RemedyID] != "" {
 		refusal.Remedy = remedies[refusal.RemedyID]
 	}
 	return err

@@ -8,50 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/spf13/cobra"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
-
-// consent holds the IDs of the risks that the user has accepted. It may have some that only a newer server knows.
-type consent []string
-
-func (c *consent) addTo(cmd *cobra.Command) {
-	cmd.Flags().StringSliceVar((*[]string)(c), "accept-risk", nil,
-		"Accept the risks with these `IDS` without a question. A refusal names the IDs that you need. Separate several with commas.")
-}
-
-// with returns a copy that also accepts the risk.
-func (c consent) with(id risk.ID) consent { return append(slices.Clone(c), string(id)) }
-
-// withAll returns a copy that also accepts those of the risks that need consent.
-func (c consent) withAll(risks []risk.Risk) consent {
-	for _, r := range risks {
-		if r.Consent != "" && !c.covers(r.ID) {
-			c = c.with(r.ID)
-		}
-	}
-	return c
-}
-
-func (c consent) covers(id risk.ID) bool { return slices.Contains(c, string(id)) }
-
-// oem returns the parameter Oem of an action, which tells the server what the user has accepted.
-func (c consent) oem() oem.Object[oem.Parameters] {
-	var accepted risk.Accepted
-	for _, id := range c {
-		accepted = append(accepted, risk.ID(id))
-	}
-	return oem.Accepting(accepted)
-}
-
-// acceptFlag returns the flag that accepts the risks, as the user would type it.
-func acceptFlag(ids ...risk.ID) string {
-	return "--accept-risk " + strings.Join(text.Strings(ids), ",")
-}
 
 // riskRemedies replaces the resolutions for which there is a flag.
 var riskRemedies = map[risk.ID]string{risk.InstallerRepeats: "If nothing on the disk boots, use --disk-first."}
@@ -70,11 +30,16 @@ func (t *tracker) risksOf(action risk.Action, all []*tracker) (risks []risk.Risk
 // countSiblingsWith counts the VMs of this one's control plane that have the risk, including this one.
 func (t *tracker) countSiblingsWith(id risk.ID, all []*tracker) (n int) {
 	for _, other := range all {
-		if other.before.Oem.KubeVirt.ControlPlane == t.before.Oem.KubeVirt.ControlPlane && other.before.hasRisk(id) {
+		if t.isSiblingOf(other) && other.before.hasRisk(id) {
 			n++
 		}
 	}
 	return n
+}
+
+// isSiblingOf can compare names, because the VMs of a change are in one namespace.
+func (t *tracker) isSiblingOf(other *tracker) bool {
+	return t.before.Oem.KubeVirt.ControlPlane == other.before.Oem.KubeVirt.ControlPlane
 }
 
 func (r computerSystem) hasRisk(id risk.ID) bool {
@@ -99,21 +64,17 @@ func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
 // refuse names all risks that lack consent, and the flag that accepts them, at once.
 func (t *tracker) refuse() error {
 	var sentences []string
-	var ids []risk.ID
 	for _, r := range t.unaccepted {
 		sentences = append(sentences, r.String())
-		if !slices.Contains(ids, r.ID) {
-			ids = append(ids, r.ID)
-		}
 	}
-	remedy := "To go ahead anyway, use " + acceptFlag(ids...)
+	remedy := "To go ahead anyway, use " + acceptFlag(idsOf(t.unaccepted)...)
 	if t.byPlane {
 		remedy += ", or select others with --member"
 	}
 	return errors.New(text.Printable(strings.Join(sentences, " ") + " " + remedy + "."))
 }
 
-// askForConsent shows the risks that lack it, and asks once for all. A yes covers each only for the VMs that have it now.
+// askForConsent shows the risks that lack it, and asks once for all.
 func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) error {
 	var risks text.Groups
 	for _, t := range trackers {
@@ -130,12 +91,25 @@ func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) 
 		return errors.New("nothing was changed; the answer was not yes")
 	}
 	for _, t := range trackers {
-		for _, r := range t.unaccepted {
-			t.agreed = append(t.agreed, string(r.ID))
-			t.noteShown(r.Message)
-		}
+		t.acceptShown(trackers)
+		t.isStale = true
 	}
 	return nil
+}
+
+// acceptShown accepts the risks that the question has named for this VM. The loss of quorum is accepted for a control plane:
+// a member that did not have this risk gains it when the others go down.
+func (t *tracker) acceptShown(all []*tracker) {
+	t.accepted = t.accepted.withAll(t.unaccepted)
+	for _, r := range t.unaccepted {
+		t.noteShown(r.Message)
+	}
+	losesQuorum := slices.ContainsFunc(all, func(other *tracker) bool {
+		return t.isSiblingOf(other) && slices.Contains(idsOf(other.unaccepted), risk.QuorumLoss)
+	})
+	if losesQuorum && !t.accepted.covers(risk.QuorumLoss) {
+		t.accepted = t.accepted.with(risk.QuorumLoss)
+	}
 }
 
 // showRisks prints those that need no consent, and those that have it.
