@@ -138,7 +138,7 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 		Logger: b.Logger, Now: now, UpdateTimeout: b.UpdateTimeout, OnCapabilityLoss: b.reconciler.enqueueAll,
 		OnPatch: b.reportUndoneEdits,
 	}
-	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, RequeueAfter: b.reconciler.queue.AddAfter}
+	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, Claims: b.claims, RequeueAfter: b.reconciler.queue.AddAfter}
 	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
 	b.recorder.OnChange = b.changes.PutLocal
 	b.bootActions = &bootaction.Runner{Client: b.client, Media: b.media, NewID: b.NewID, DataReason: b.dataReason}

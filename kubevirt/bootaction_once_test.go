@@ -206,17 +206,6 @@ func TestVMWithoutADiskKeepsBootingItsImage(t *testing.T) {
 	require.True(t, triesVirtualCD(&f.restartGuest(t).VMI.Hardware))
 }
 
-func TestInsertedImageStaysInTheBootOrderAfterASpentOne(t *testing.T) {
-	t.Parallel()
-	f, installer := startInstallation(t, "1.9")
-	f.finishInstallation(t, installer)
-	f.eject(t, "node-0")
-	installer = f.bootFromCD(t, redfish.BootOnce)
-	f.triggerGuestAction(t, "reboot")
-	f.waitForNextGuest(t, installer.VMI.UID)
-	require.True(t, triesVirtualCD(&f.restartGuest(t).VMI.Hardware))
-}
-
 func TestSpentImageStaysOutOfARestoredOrCopiedSpec(t *testing.T) {
 	t.Parallel()
 	f, installer := startInstallation(t, "1.9")

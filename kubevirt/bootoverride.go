@@ -80,7 +80,7 @@ func (b *Backend) templatePatch(ctx context.Context, m *model.Machine) plan.Patc
 	if m.IsHTTPBootImageUnused(m.Override()) {
 		return plan.EjectHTTPBootImage(m, caps, b.Now())
 	}
-	return plan.TemplateForBoot(m, nil, caps)
+	return plan.TemplateForStart(b.store.WithDiskHistory(m), caps)
 }
 
 // consumeOverride stores that the override is consumed, before a reset deletes the VMI that proves it. A failure does

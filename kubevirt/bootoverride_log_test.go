@@ -86,13 +86,13 @@ func TestRebootEndsOnDiskWithoutRebootPolicy(t *testing.T) {
 			firmware := b.liveVM(t).Spec.Template.Spec.Domain.Firmware
 			installer := b.bootFromCD(t, redfish.BootOnce)
 			b.waitForFirstBoot(t)
-			require.Equal(t, firmware, b.liveVM(t).Spec.Template.Spec.Domain.Firmware)
 
 			s.takeWrites()
 			b.triggerGuestAction(t, "reboot")
 			b.requireBootFromDiskAfter(t, installer)
-			b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.InstallerBoot == "" })
 			b.waitForBoots(t, "cd cd root")
+			b.waitForNode0(t, hasCDLeftBootOrder)
+			require.Equal(t, firmware, b.liveVM(t).Spec.Template.Spec.Domain.Firmware)
 			require.LessOrEqual(t, strings.Count(fmt.Sprint(s.takeWrites()), "/stop"), 1, "one of the two replicas restarts the VM")
 		})
 	}

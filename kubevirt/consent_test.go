@@ -191,7 +191,8 @@ func TestChangeNeedsConsentIfItNewlySelectsAnInstaller(t *testing.T) {
 	refuses(redfish.Change{Enabled: new(redfish.BootContinuous)})
 
 	allows(modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd))
-	allows(f.cdFirst(t))
+	refuses(f.cdFirst(t)) // the ISO would follow the disk
+	require.NoError(t, f.configureAccepting(t, "node-0", f.cdFirst(t), acceptOverwrite))
 	refuses(redfish.Change{Enabled: new(redfish.BootDisabled)}) // the ISO would then come first
 }
 

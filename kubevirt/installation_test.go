@@ -76,6 +76,7 @@ func TestPlainVMIsNoInstallerOnceItsDiskHasBooted(t *testing.T) {
 	require.NoError(t, err)
 	b.waitFor(t, "new", func(m *model.Machine) bool { return m.InstallerBoot().Disk })
 	require.False(t, b.selectDisk(t, "new"))
+	b.eject(t, "new") // until then, the VMI can fall through to the image
 	poll.Until(t, func() bool { return open.Load() == 0 }, testwait.Timeout, time.Millisecond, "the log has no more to tell")
 }
 

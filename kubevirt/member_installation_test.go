@@ -51,7 +51,7 @@ func TestRestartedMemberKeepsInstallingUntilItIsHealthy(t *testing.T) {
 				report.VMI = second.VMI.UID
 				s.setReport(t, b, "prod-0", report)
 				b.waitFor(t, "prod-0", func(m *model.Machine) bool {
-					return !record.IsInstalling(m.VM.Annotations.MediaCd) && hasCDLeftBootOrder(m) == (action == "BootImage")
+					return !record.IsInstalling(m.VM.Annotations.MediaCd) && hasCDLeftBootOrder(m)
 				})
 			})
 		}

@@ -89,10 +89,13 @@ func TestInstallationCausesNoMemberDrift(t *testing.T) {
 		require.Equal(t, markers.CdDisk, disks[2].Name)
 		require.Less(t, *disks[2].BootOrder, *disks[0].BootOrder)
 		require.NoError(t, b.tryReset(t, "prod-0", resetType))
-		require.Equal(t, created.Spec.Template.Spec.Domain, requireNoDrift(func(m *model.Machine) bool { return !m.OwnsTerminate() }).Domain)
+		installing := requireNoDrift(func(m *model.Machine) bool { return !m.OwnsTerminate() })
+		require.Greater(t, *installing.Domain.Devices.Disks[2].BootOrder, *installing.Domain.Devices.Disks[0].BootOrder)
 		b.eject(t, "prod-0")
-		require.Equal(t, created.Spec.Template.Spec, requireNoDrift(func(m *model.Machine) bool { return !hasVolume(m) }))
+		requireNoDrift(func(m *model.Machine) bool { return !hasVolume(m) })
 	}
+	b.resetVM(t, "prod-0", redfish.ResetForceOff)
+	require.Equal(t, created.Spec.Template.Spec, requireNoDrift(hasCDLeftBootOrder))
 }
 
 func TestMemberDisksAreNotTreatedAsMedia(t *testing.T) {
@@ -155,7 +158,7 @@ func TestMemberKeepsItsEmptyDriveWhileSupported(t *testing.T) {
 	s.createMember(t, newControlPlane("cp1"), 0)
 	b, _ := s.startReplicaWith(t, loopbackMedia)
 	m, caps := b.systemNamed(t, "prod-0").Machine, model.Capabilities{EmptyTray: true}
-	require.Equal(t, []model.DesiredDrive{{Device: redfish.MediaCd}}, m.DesiredDrives(caps))
+	require.Equal(t, []model.DesiredDrive{{Device: redfish.MediaCd, Disabled: true}}, m.DesiredDrives(caps))
 	require.False(t, plan.HasInvalidDrive(m, caps))
 	require.True(t, plan.HasInvalidDrive(m, model.Capabilities{}))
 }

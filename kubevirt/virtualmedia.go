@@ -89,7 +89,7 @@ func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify
 		}
 		medium := m.Medium(device)
 		if medium == nil {
-			medium = &model.Medium{Version: model.MediumVersion, VM: s.VM.UID, ID: b.NewID(), State: model.MediaEmpty, Since: b.Now().UTC()}
+			medium = b.media.EmptyMedium(m)
 		}
 		return b.client.ClassifyError(plan.Call{}, b.media.SetMedium(ctx, m, device, medium.WithVerifySetting(verify)))
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -54,6 +55,7 @@ func TestFailedCleanupIsReportedAndDelaysNothing(t *testing.T) {
 			leftover := b.importAndEject(t, tc.images(t))
 
 			b.insert(t, "node-1", next.URL+"/b.iso")
+			require.NoError(t, b.systemNamed(t, "node-1").Configure(t.Context(), modeltest.BootOverride(redfish.BootContinuous, redfish.BootCd)))
 			b.resetVM(t, "node-1", redfish.ResetOn)
 			b.waitFor(t, "node-1", func(m *model.Machine) bool { return hasRun(m) && m.IsInGuest(redfish.MediaCd) })
 			message := b.waitForCDHealth(t, redfish.HealthWarning).Conditions[0].Message

@@ -180,7 +180,7 @@ func (b builder) addDisks(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 			bus = kubevirtv1.DiskBusSATA
 		}
 		devices.Disks = append(devices.Disks, kubevirtv1.Disk{
-			Name: markers.CdDisk, BootOrder: new(uint(2)), DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{Bus: bus}},
+			Name: markers.CdDisk, DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{Bus: bus}},
 		})
 	}
 }

@@ -66,6 +66,6 @@ func installWithCrash(t *testing.T, gates map[string]bool, at int) int {
 	c.triggerGuest(t, "reboot")
 	p.eventually("it boots again", func() bool { return strings.Contains(b.bootHistory(t), " ") })
 	c.waitBoots(t, "on:cd", "reboot:root")
-	require.Equal(t, "root:1 kubevirt-redfish-cd:2 default:0", b.bootOrders(t))
+	p.eventually("the ISO leaves the boot order", func() bool { return b.bootOrders(t) == "root:1 kubevirt-redfish-cd:0 default:0" })
 	return p.Points()
 }

@@ -296,11 +296,11 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 	b.finishInstall(t, "reboot")
 	b.waitBootHistory(t, "new:kubevirt-redfish-cd new:root")
 	harness.Eventually(t, func() bool {
-		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:4 default:2" // the interface of the installer's VMI had 3
+		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:0 default:2"
 	}, "the user's order is back: "+b.bootOrders(t))
 	b.eject(t, b.id())
 	b.reset(t, "ForceOff")
-	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:3 default:2", b.bootOrders(t), "the empty tray stays")
+	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:0 default:2", b.bootOrders(t), "the empty tray stays")
 }
 
 // This holds even if no device had a boot order.

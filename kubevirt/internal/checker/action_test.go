@@ -1,8 +1,10 @@
 package checker
 
 import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -13,6 +15,9 @@ type action struct {
 	plan planner
 	// change reports whether it was possible.
 	change func(*world) bool
+	// accepted is nil for a request without a list of risks. Otherwise check finds the risks that the list lacks.
+	accepted risk.Accepted
+	check    riskCheck
 	// power is what the action asks for.
 	power wish
 	// setsBoot is true for a change of the boot settings.
@@ -82,9 +87,16 @@ var (
 		w.imports[w.runningImports()[0]] = importSucceeded
 		return true
 	}}
-	eraseDisk = &action{name: "the disk is erased", change: func(w *world) bool {
+	eraseDisk = &action{name: "the disk stops booting", change: func(w *world) bool {
 		w.isDiskBlank = true
 		return true
+	}}
+	exchangeDisk = &action{name: "the disk is exchanged", change: func(w *world) bool {
+		if w.installation == installationOpen {
+			w.installation = installationInDoubt
+		}
+		claim := map[string]any{"name": "root", "persistentVolumeClaim": map[string]any{"claimName": otherDisk}}
+		return w.patch([]plan.Operation{{Op: "replace", Path: "/spec/template/spec/volumes/0", Value: claim}}) == nil
 	}}
 	oncePxe = override(redfish.BootOnce, redfish.BootPxe)
 )
@@ -119,6 +131,9 @@ var allActions = []*action{
 	}),
 }
 
+// rareActions are tried only by the searches that name them, because each action multiplies the states of all others.
+var rareActions = append([]*action{eraseDisk, exchangeDisk}, listedActions...)
+
 func guestPowerOff() *action {
 	a := guest("the guest powers off", (*world).exitGuest)
 	a.endsDeployment = true
@@ -127,7 +142,7 @@ func guestPowerOff() *action {
 
 // exitGuest ends the VMI from inside. That differs from an eviction only for a guest that has an image.
 func (w *world) exitGuest() {
-	w.endInstallation(w.request == nil)
+	w.observeGuestExit(w.request == nil)
 	w.vmi.hasLivePod = w.vmi.hasImage()
 	w.endGuest(model.PhaseSucceeded)
 }
@@ -137,7 +152,7 @@ func (w *world) rebootGuest() {
 		w.exitGuest()
 		return
 	}
-	w.endInstallation(w.setup.hasLog() && w.request == nil)
+	w.observeGuestExit(w.setup.hasLog() && w.request == nil)
 	w.bootGuest()
 	w.observeReboot()
 }
@@ -151,7 +166,7 @@ func (w *world) act(a *action, replica int, f fault) *world {
 		if w.request != nil {
 			return nil
 		}
-		return next.beginJob(requestSlot, job{name: a.name, action: a, planner: a.plan, replica: replica}, f)
+		return next.beginJob(requestSlot, job{name: a.name, action: a, planner: withConsent(a), replica: replica}, f)
 	}
 	if !a.change(&next) {
 		return nil

@@ -19,7 +19,13 @@ const vmJSON = `{"metadata":{"name":"node-0","namespace":"cp1","uid":"vm","resou
 "spec":{"runStrategy":%q,"template":{"spec":{"terminationGracePeriodSeconds":180,
 "domain":{"firmware":{"bootloader":{"bios":{"useSerial":true}}},"devices":{"disks":[{"name":"root","bootOrder":1,"disk":{}}],
 "interfaces":[{"name":"net","macAddress":"02:00:00:00:00:01"}]}},
-"volumes":[{"name":"root","persistentVolumeClaim":{"claimName":"root"}}]}}},"status":{"observedGeneration":1}}`
+"volumes":[{"name":"root","persistentVolumeClaim":{"claimName":"root"}}]}}},"status":{}}`
+
+// The PVCs that the VM's disk can have. The other one holds data, and does not boot.
+const (
+	firstDisk = "root"
+	otherDisk = "other"
+)
 
 func must[T any](value T, err error) T {
 	if err != nil {

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -417,14 +416,13 @@ func (c *cluster) endGuest(phase string) {
 // bootGuest boots the first device of the VMI, whose boot order never changes. A guest that is stuck at a blank disk counts
 // as running from it.
 func (c *cluster) bootGuest() {
-	sequence := c.vmi.template.hardware.BootSequence()
-	triesImage := slices.Contains(sequence, model.VirtualCD)
-	c.vmi.booted = sequence[0].Source
-	if c.vmi.booted == redfish.BootHdd && c.isDiskBlank && triesImage {
+	template := c.vmi.template
+	c.vmi.booted = template.hardware.BootSequence()[0].Source
+	failsToBoot := c.isDiskBlank || diskOf(template) == otherDisk
+	if c.vmi.booted == redfish.BootHdd && failsToBoot && triesImage(template) {
 		c.vmi.booted = redfish.BootCd
 	}
-	mayInstall := triesImage && record.IsInstalling(c.vm.annotations.MediaCd)
-	if c.vmi.booted != redfish.BootHdd || mayInstall { // nobody follows the log of any other guest
+	if c.vmi.booted != redfish.BootHdd || triesImage(template) { // nobody follows the log of any other guest
 		c.vmi.log = append(slices.Clip(c.vmi.log), c.eventTime())
 	}
 }
@@ -432,6 +430,9 @@ func (c *cluster) bootGuest() {
 // object returns the VM as the server decodes it.
 func (v vmState) object() *model.VM {
 	vm := *v.vm
+	if v.observedGeneration > 0 {
+		vm = *(&model.Machine{VM: v.vm}).AsStarted().VM
+	}
 	vm.ResourceVersion = v.version
 	vm.Generation = v.generation
 	vm.ObservedGeneration = v.observedGeneration

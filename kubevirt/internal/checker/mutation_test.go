@@ -51,6 +51,35 @@ func misreading(change func(*model.Machine) *model.Machine) mutation {
 	}
 }
 
+// misreadingPermit returns a mutation of what every job knows about when the image in the CD may start.
+func misreadingPermit(change func(*model.BootPermit)) mutation {
+	return misreading(func(m *model.Machine) *model.Machine {
+		cd := m.Medium(redfish.MediaCd)
+		if cd == nil {
+			return m
+		}
+		cd = new(*cd)
+		change(&cd.BootPermit)
+		return m.WithMedium(redfish.MediaCd, cd)
+	})
+}
+
+// misreadingBootAction returns a mutation in which the second check of a BootImage sees another record.
+func misreadingBootAction(change func(*model.BootAction)) mutation {
+	return func(original planner) planner {
+		return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+			step := plan.Again(plan.BootActionRule, m, w.input(m))
+			if j.name != string(plan.BootActionRule) || !step.BootsImage {
+				return original(w, j, m)
+			}
+			action, vm := *m.BootAction(), *m.VM
+			change(&action)
+			vm.Annotations.BootAction = action.String()
+			return plan.Plan{Calls: w.checkPendingBoot(m.WithVM(&vm), step).Calls}, true
+		}
+	}
+}
+
 // inPendingStarts returns a mutation of every pending start that a plan writes.
 func inPendingStarts(change func(*record.PendingStart)) mutation {
 	return inCalls(func(calls []plan.Call) []plan.Call {
@@ -137,16 +166,42 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 			},
 			scope{bound{racing: 1}, "Always VM: running an installer; without reb", "reboots"}, installerRunsOnce,
 		},
-		"the image of a BootImage is like any other": {
-			misreading(func(m *model.Machine) *model.Machine {
-				cd := m.Medium(redfish.MediaCd)
-				if cd == nil {
-					return m
+		"an inserted image is put behind any disk": {
+			misreadingPermit(func(p *model.BootPermit) { p.Installing = p.Once }),
+			scope{bound{calm: 1}, "Always VM: off; with reb", "Insert"}, imageIsWanted,
+		},
+		"an installation goes on with another disk": {
+			misreadingPermit(func(p *model.BootPermit) { p.Claims = nil }),
+			scope{bound{calm: 2}, "new; with reb", "Insert|exchanged"}, imageIsWanted,
+		},
+		"a request ignores its list": {
+			func(original planner) planner {
+				return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
+					if j.action == nil {
+						return original(w, j, m)
+					}
+					return j.action.plan(w, j, m)
 				}
-				ordinary := *cd
-				ordinary.Once = false
-				return m.WithMedium(redfish.MediaCd, &ordinary)
+			},
+			scope{bound{calm: 3}, "Always VM: off; with reb", "^(Insert|boot Once|with a list: On)"}, listHolds,
+		},
+		"a pending BootImage forgets its list": {
+			misreadingBootAction(func(a *model.BootAction) {
+				a.Accepted = nil
+				a.PVCs = nil
 			}),
+			scope{bound{calm: 2}, "new; with reb", "with a list: BootImage with On|exchanged"}, listHolds,
+		},
+		"a pending BootImage forgets its disks": {
+			misreadingBootAction(func(a *model.BootAction) { a.PVCs = nil }),
+			scope{bound{calm: 2}, "Always VM: off; with reb", "^BootImage with On|exchanged"}, imageIsWanted,
+		},
+		"a worker's reboot ends its installation": {
+			misreadingPermit(func(p *model.BootPermit) { p.FromInsertMedia = false }),
+			scope{bound{calm: 1}, "waiting in an agent", "reboots"}, imageStays,
+		},
+		"the image of a BootImage is always enabled": {
+			misreadingPermit(func(p *model.BootPermit) { *p = model.BootPermit{Enabled: true} }),
 			imageScope, imageLeaves,
 		},
 		"an eviction counts as the installer's reboot": {
@@ -168,7 +223,7 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 		"only the guest of a one-time boot is held": {
 			func(original planner) planner {
 				return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
-					if j.action == nil || !j.action.selectsDisk || m.Installation().MayRunInstaller(w.now) {
+					if j.action == nil || !j.action.selectsDisk || !m.InstallerBoot().Continued {
 						return original(w, j, m)
 					}
 					patch, err := plan.Configure(m, modeltest.BootOverride(redfish.BootContinuous, redfish.BootHdd), w.setup.caps)

@@ -54,6 +54,7 @@ func (w *world) observeBootAction(before *cluster) {
 		return
 	}
 	action := w.vm.machine().BootAction()
+	w.observeBootActionDisk(before.vm.machine().BootAction(), action)
 	if action.Is(model.ActionDone) && !w.hasActionBooted {
 		w.broken = imageBoots
 	}

@@ -1,17 +1,19 @@
 package checker
 
 import (
-	"slices"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
 // imageObserver knows whether an image is still wanted.
 type imageObserver struct {
-	// onceImage is the sequence number of the last image that a BootImage has booted, or 0.
-	onceImage    int
-	installation installationState
+	// observedImage is the sequence number of the last image whose installation has begun, or 0.
+	observedImage int
+	// isFromBootImage is false if that image came from InsertMedia.
+	isFromBootImage bool
+	installation    installationState
+	// isBeginUnseen is true while only a VMI shows that the installation has begun on a blank disk.
+	isBeginUnseen bool
 	// ejectedImage is the sequence number of the last image whose BootImage was pending at an eject, or 0.
 	ejectedImage int
 	// keepsGuest is true from such an eject until the next action.
@@ -20,7 +22,7 @@ type imageObserver struct {
 	awaitsOff bool
 }
 
-// installationState is how far the installer of onceImage has come.
+// installationState is how far the installer of observedImage has come.
 type installationState uint8
 
 const (
@@ -38,17 +40,31 @@ func (p *platform) hasLog() bool { return p.caps.ConsoleLog && p.caps.ReadLogs }
 func (w *world) observeImageBoot() {
 	m := w.vm.machine()
 	cd := m.Medium(redfish.MediaCd)
-	isSelected := w.useOf(cd) == imageBooted && !w.vmi.hasFallenThrough()
+	isSelected := w.useOf(cd) == imageBooted && (!w.vmi.hasFallenThrough() || m.Boot.BootsVirtualCD() && m.Boot.AfterDisk)
+	canBootImage := w.useOf(cd) != imageUnused && triesImage(w.vmi.template)
+	isOnBlankDisk := canBootImage && !w.holdsData(w.vmi.template)
+	w.isDiskNew = w.isDiskNew && diskOf(w.vmi.template) != firstDisk
 	switch {
-	case isSelected && w.hasActionBooted:
-		w.onceImage = int(cd.Insertion)
-		w.installation = installationOpen
-	case isSelected && m.Boot.BootsVirtualCD() && int(cd.Insertion) == w.onceImage:
-		w.installation = installationOpen
+	case isSelected && (w.hasActionBooted || m.Boot.BootsVirtualCD()):
+		w.beginInstallation(cd)
+	case isOnBlankDisk:
+		w.beginInstallation(cd)
+		w.isBeginUnseen = true
 	case w.vmi.hasFallenThrough() && w.installation != installationOpen:
 		w.allowReplacement() // KubeVirt may have created the VMI before the image left the boot order
 	case w.vmi.booted == redfish.BootHdd:
 		w.endInstallation(w.setup.hasLog() && !w.vmi.deleted && !w.mustDeleteVMI() && w.request == nil)
+	}
+}
+
+func (w *world) beginInstallation(cd *model.Medium) {
+	isSameImage := int(cd.Insertion) == w.observedImage
+	w.isFromBootImage = w.hasActionBooted || isSameImage && w.isFromBootImage
+	w.observedImage = int(cd.Insertion)
+	w.installationDisk = diskOf(w.vmi.template)
+	w.installation = installationOpen
+	if w.installationDisk != diskOf(w.vm.spec) {
+		w.installation = installationInDoubt
 	}
 }
 
@@ -57,13 +73,27 @@ func (w *world) observeFallThrough() {
 	m := w.vm.machine()
 	cd := m.Medium(redfish.MediaCd)
 	hasEnded := w.installation == installationEnding || w.installation == installationOver
-	isSpent := hasEnded && cd.IsInserted() && int(cd.Insertion) == w.onceImage
-	if isSpent && w.setup.hasLog() && !m.Boot.BootsVirtualCD() {
+	isSpent := hasEnded && cd.IsInserted() && int(cd.Insertion) == w.observedImage
+	if !w.setup.hasLog() || m.Boot.BootsVirtualCD() {
+		return
+	}
+	if isSpent {
 		w.broken = imageLeaves
+	}
+	if cd.IsInserted() && !w.mayFallThrough(w.vmi.template) {
+		w.broken = imageIsWanted
 	}
 }
 
-// endInstallation is called when the guest reboots, powers off or boots its disk.
+// observeGuestExit is called when the guest reboots or powers off by itself. A worker in a discovery ISO does that too, so
+// where the log will show a boot from disk, it does not end the installation from an inserted image.
+func (w *world) observeGuestExit(isVisible bool) {
+	hasLoggedImage := w.setup.hasLog() && !w.isInstallerNew && w.vmi.booted == redfish.BootCd
+	if w.isFromBootImage || !hasLoggedImage {
+		w.endInstallation(isVisible)
+	}
+}
+
 func (w *world) endInstallation(isVisible bool) {
 	if w.installation != installationOpen {
 		return
@@ -76,7 +106,7 @@ func (w *world) endInstallation(isVisible bool) {
 
 // loseEvidence is called for anything that can take away the VMI, its log or the server's memory of them.
 func (o *imageObserver) loseEvidence() {
-	if o.installation == installationEnding {
+	if o.installation == installationEnding || o.isBeginUnseen {
 		o.installation = installationInDoubt
 	}
 }
@@ -115,10 +145,10 @@ func (w *world) checkImages() {
 	if int(media.CD.Insertion) == w.ejectedImage {
 		w.broken = ejectCancels
 	}
-	if int(media.CD.Insertion) != w.onceImage {
+	if int(media.CD.Insertion) != w.observedImage {
 		return
 	}
-	isTried := slices.Contains(w.vm.hardware.BootSequence(), model.VirtualCD)
+	isTried := triesImage(w.vm.spec)
 	if w.installation == installationOpen && !isTried {
 		w.broken = imageStays
 	}

@@ -21,8 +21,10 @@ const (
 	installerEndsOn   = "a VM starts again after its installer's reboot"
 	installerRunsOnce = "a one-time boot runs an installer once; where nothing can ensure that, the System warns"
 	imageBoots        = "a requested image boots, or its task fails"
-	imageStays        = "the image of a BootImage stays in the boot order during its installation"
-	imageLeaves       = "after its installation, the image of a BootImage is tried only if it is selected"
+	imageStays        = "an image stays in the boot order during its installation"
+	imageLeaves       = "after its installation, an image is tried only if it is selected"
+	imageIsWanted     = "no image starts over data that nobody has selected it for"
+	listHolds         = "no request with a list of risks has an effect outside that list"
 	ejectCancels      = "an eject cancels a pending BootImage, and the guest keeps running"
 	firstBootIsWhole  = "a client that has selected the disk sees its installer's power-off, and so cuts no first boot short"
 	powerStateIsTrue  = "at rest, PowerState says what the guest does"
@@ -71,6 +73,7 @@ type observer struct {
 	isStopTraceless bool
 
 	imageObserver
+	dataObserver
 }
 
 // maxStarts keeps the number of states down. It is the most racing actions of any bound, since each may be a restart
@@ -347,6 +350,8 @@ func (w *world) observeIdle() *world {
 		next.installation = installationOver
 		next.checkImages()
 	}
+	next.checkNextBoot()
+	next.isBeginUnseen = false
 	next.isInstallerNew = false
 	next.wasExcused = false
 	if !isOnce(m.Boot) {

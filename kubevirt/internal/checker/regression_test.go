@@ -25,3 +25,11 @@ func TestBootImageFailsIfAnotherOverrideWins(t *testing.T) {
 func TestImageLeavesAlthoughOneReplicaMissesTheReboot(t *testing.T) {
 	newSearch(t, scope{bound{racing: 1, faults: 1}, "Manual VM: booted an image", "reboots"}, nil).check(t)
 }
+
+func TestImageIsCutOffWhileKubeVirtRemovesTheStartRequest(t *testing.T) {
+	newSearch(t, scope{bound{racing: 2}, "booted an inserted image; with reb", "^ForceRestart|exchanged"}, nil).check(t)
+}
+
+func TestImageStaysBehindABlankDiskAlthoughTheVMIWatchLags(t *testing.T) {
+	newSearch(t, scope{bound{calm: 1, racing: 1, faults: 1}, "new; with reb", "^(On|Insert)"}, nil).check(t)
+}

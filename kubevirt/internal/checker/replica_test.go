@@ -221,6 +221,8 @@ type job struct {
 	firstVMI     string
 	wasRunning   bool
 	isOverlapped bool
+	// exceedsList is true if the request must not write, as the cluster was when it was planned.
+	exceedsList bool
 }
 
 // backgroundWork is what a replica could begin now.
@@ -346,6 +348,7 @@ func (w *world) planJob(j *job) (ok bool) {
 	j.plannedAt = w.now
 	j.written = r.vm
 	j.sent = 0
+	j.exceedsList = w.exceedsList(j.action)
 	decide := j.planner
 	if w.mutate != nil {
 		decide = w.mutate(decide)
@@ -388,6 +391,9 @@ func (w *world) write(j *job, f fault) (err error) {
 	w.afterChange(&before)
 	if err != nil {
 		return err
+	}
+	if j.exceedsList {
+		w.broken = listHolds
 	}
 	j.sent++
 	if r := &w.replicas[j.replica]; ops != nil {
@@ -472,7 +478,7 @@ func (k *keyWriter) job(j *job) {
 	k.text(j.name)
 	k.name(j.firstVMI)
 	k.name(j.taskID)
-	k.flags(j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.planned == nil)
+	k.flags(j.replica == 0, j.attempts == 0, j.wasRunning, j.isOverlapped, j.exceedsList, j.planned == nil)
 	if j.planned != nil {
 		k.cache(j.planned)
 		k.time(j.plannedAt)

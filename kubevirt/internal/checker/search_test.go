@@ -61,7 +61,10 @@ type visit struct {
 func newSearch(t *testing.T, sc scope, mutate mutation) *search {
 	t.Helper()
 	s := &search{}
-	actions := matching(t, allActions, sc.actions)
+	actions := allActions
+	if sc.actions != "" {
+		actions = matching(t, slices.Concat(allActions, rareActions), sc.actions)
+	}
 	for _, setup := range matching(t, allSetups(), sc.setups) {
 		s.initial = append(s.initial, newWorld(setup, actions, sc.bound, mutate))
 	}
@@ -206,19 +209,28 @@ var (
 	// It takes two actions to get a held VM that is off, and a third to ask something of it.
 	holdScope = scope{bound{calm: 3}, "Always VM: running an installer; with reb", "^(On|Force|Graceful|virtctl stop)|Hdd|powers off"}
 	// An agent is restarted, its client selects the disk, and it powers off.
-	spareScope = scope{bound{calm: 3}, "waiting in an agent", "evicted|crashes|ForceRestart|Hdd|Eject|powers off"}
-	imageScope = scope{bound{calm: 3}, "booted an image", "evicted|guest|^(On|Force)|Once Cd"}
+	spareScope = scope{bound{calm: 3}, "waiting in an agent", "evicted|crashes|^ForceRestart|Hdd|Eject|powers off"}
+	imageScope = scope{bound{calm: 3}, "booted an image", "evicted|guest|^(On|Force|boot Once)"}
+	// An image is inserted, with or without an override, and the disk changes.
+	dataScope  = scope{bound{calm: 3}, "new|Always VM: off;|inserted image", "^(On|ForceRestart|Insert|boot Once|BootImage with On|the disk)|reboots|evicted"}
+	listScope  = scope{bound{calm: 3}, "(new|Always VM: (off|running)); with reb", "^(with a list|On|ForceOff|Insert|boot Once|virtctl start)|exchanged"}
 	fastScopes = []scope{
 		{bound: bound{calm: 2}, setups: "(Always|Manual).*with reb"},
 		holdScope,
 		spareScope,
 		imageScope,
+		dataScope,
+		listScope,
 		{bound: bound{racing: 1}},
 		{bound: bound{racing: 1, faults: 1}, setups: "Always VM: running; with reb|Manual VM: (off, importing|running an installer); with reb"},
 	}
 	soakScopes = []scope{
 		{bound: bound{calm: 2}},
 		{bound: bound{calm: 3}, setups: "booted an image|waiting in an agent"},
+		{bound{calm: 4}, dataScope.setups, dataScope.actions},
+		{bound{racing: 2}, dataScope.setups, dataScope.actions},
+		{bound{calm: 1, racing: 1, faults: 1}, "new|inserted image", dataScope.actions},
+		{bound{calm: 1, racing: 2}, listScope.setups, listScope.actions},
 		{bound: bound{calm: 4}, setups: "(Always|Manual) VM: running an installer; with(out)? reb"},
 		{bound: bound{racing: 2}, setups: "with(out)? reb|legacy"},
 		{bound: bound{racing: 1, faults: 1}},

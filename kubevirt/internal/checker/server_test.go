@@ -3,6 +3,7 @@ package checker
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -49,7 +50,7 @@ func (w *world) templatePatch(m *model.Machine) plan.Patch {
 	if !m.HasBootOrMedia() {
 		return plan.Patch{}
 	}
-	return plan.TemplateForBoot(m, nil, w.setup.caps)
+	return plan.TemplateForStart(m, w.setup.caps)
 }
 
 func planReset(resetType redfish.ResetType) planner {
@@ -95,7 +96,17 @@ func planInsert(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 	if m.Medium(redfish.MediaCd).IsInserted() {
 		return plan.Plan{}, false
 	}
-	return patchPlan(plan.SetMedium(m, redfish.MediaCd, w.newMedium(m), w.setup.caps)), true
+	medium := w.newMedium(m)
+	medium.BootPermit = m.PermitForInsertion(claims, w.now)
+	return patchPlan(plan.SetMedium(m, redfish.MediaCd, medium, w.setup.caps)), true
+}
+
+// claims says that the first disk was created for this VM, which matters only if its spec has a template for it.
+func claims(key model.Key) record.ClaimOrigin {
+	if key.Name == firstDisk {
+		return record.ClaimOrigin{Exists: true, NewFor: "vm"}
+	}
+	return record.ClaimOrigin{Exists: true}
 }
 
 func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
@@ -103,12 +114,13 @@ func planEject(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 }
 
 func planBootImage(resetType redfish.ResetType) planner {
-	return func(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
+	return func(w *world, j *job, m *model.Machine) (plan.Plan, bool) {
 		if m.BootAction().IsApplied() || plan.BootActionRejection(m, resetType).Exists() {
 			return plan.Plan{}, false
 		}
 		action := model.NewBootAction(m, w.newTaskID(), w.newMedium(m))
 		action.Reset = resetType
+		action.Accepted = j.action.accepted
 		return plan.Plan{Calls: []plan.Call{plan.BeginBootAction(m, action)}, Task: action.ID}, true
 	}
 }
@@ -156,6 +168,9 @@ func (w *world) planBackgroundWork(i int) (work backgroundWork) {
 func planRule(rule plan.Rule) planner {
 	return func(w *world, _ *job, m *model.Machine) (plan.Plan, bool) {
 		step := plan.Again(rule, m, w.input(m))
+		if step.BootsImage {
+			step = w.checkPendingBoot(m, step)
+		}
 		if step.Media != nil {
 			return w.planMediaStep(m, step.Media), true
 		}

@@ -40,6 +40,9 @@ type setup struct {
 
 func (s setup) String() string { return fmt.Sprintf("%s VM: %s; %s", s.strategy, s.state, s.name) }
 
+// newVM is the state of a VM that has never run, and whose disk is known to be blank.
+const newVM = "new"
+
 func allSetups() (setups []setup) {
 	for _, p := range platforms {
 		for _, strategy := range []model.RunStrategy{model.Always, model.Manual, model.RerunOnFailure, model.Once} {
@@ -54,7 +57,9 @@ func allSetups() (setups []setup) {
 	for _, p := range []*platform{platforms[0], platforms[1], barePlatform} {
 		setups = append(setups,
 			setup{p, model.Always, "booted an image over a used disk", []*action{restartWithImage, finishImport}},
-			setup{p, model.Always, "booted an image over a blank disk", []*action{eraseDisk, restartWithImage, finishImport}})
+			setup{p, model.Always, "booted an image over a blank disk", []*action{eraseDisk, restartWithImage, finishImport}},
+			setup{p, model.Always, "booted an inserted image", []*action{insert, finishImport, onceCD, forceRestart}},
+			setup{p, model.Halted, newVM, nil})
 	}
 	return append(setups,
 		setup{platforms[0], model.Manual, "booted an image over a blank disk", []*action{eraseDisk, restartWithImage, finishImport}},
@@ -85,6 +90,9 @@ type world struct {
 
 func newWorld(s setup, actions []*action, b bound, mutate mutation) world {
 	w := &world{setup: &s, cluster: newCluster(s.strategy), observer: observer{strategy: s.strategy, starts: 1}, mutate: mutate}
+	if s.state == newVM {
+		w.makeNew()
+	}
 	if s.strategy == model.Manual || s.strategy == model.RerunOnFailure {
 		w.setRequests(startRequest)
 	}
@@ -96,6 +104,18 @@ func newWorld(s setup, actions []*action, b bound, mutate mutation) world {
 	w.actions = actions
 	w.left = b
 	return *w
+}
+
+func (w *world) makeNew() {
+	template := map[string]any{"metadata": map[string]any{"name": firstDisk}, "spec": map[string]any{"source": map[string]any{"blank": map[string]any{}}}}
+	w.vm.document = w.vm.patch([]plan.Operation{
+		{Op: "add", Path: "/spec/dataVolumeTemplates", Value: []any{template}},
+		{Op: "replace", Path: "/spec/template/spec/volumes/0", Value: map[string]any{"name": "root", "dataVolume": map[string]any{"name": firstDisk}}},
+	})
+	w.vm.observedGeneration = 0
+	w.isDiskBlank = true
+	w.isDiskNew = true
+	w.starts = 0
 }
 
 // settle takes the steps that follow if nobody acts, up to the end of an import.

@@ -17,11 +17,22 @@ func (c Check) Configure(before, after *model.Machine) []risk.Risk {
 			return risks
 		}
 	}
+	if triesImage(after) && !triesImage(before) { // even behind the disks, as after BootOptionEnabled
+		return c.unaccepted(after, overwritesWithImage)
+	}
 	wasArmed := len(c.unaccepted(before, overwritesAtNextStart)) > 0
 	if wasArmed && armedInstaller(before) == armedInstaller(after) {
 		return nil
 	}
 	return c.unaccepted(after, overwritesAtNextStart)
+}
+
+func triesImage(m *model.Machine) bool {
+	return slices.ContainsFunc(m.NextBoot().Devices, func(d *model.BootDevice) bool { return d.VirtualCD })
+}
+
+func overwritesWithImage(r risk.Risk) bool {
+	return r.ID == risk.DataOverwritten && slices.Contains(r.Actions, risk.BootImage)
 }
 
 // overwritesAtNextStart asks for Restart, because Start is missing while a guest runs.

@@ -16,9 +16,8 @@ func (c Check) PendingBoot(m *model.Machine) error {
 	if risks := c.BootImage(c.withUnknownMembersVoting(m)); len(risks) > 0 {
 		return pendingBootRefusal(c.BootImage(m))
 	}
-	if name := addedPVC(m); name != "" {
-		return plan.Conflict("PersistentVolumeClaim " + name + " was added to the VM after the request, and the ISO might overwrite it. " +
-			"To boot the ISO with that disk, repeat the request.")
+	if reason := plan.BootActionDiskChange(m); reason != "" {
+		return plan.Conflict(reason)
 	}
 	if len(c.BootImage(m)) > 0 {
 		return &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "The state of another member of the control plane is not known yet."}
@@ -42,18 +41,4 @@ func pendingBootRefusal(risks []risk.Risk) error {
 		}
 	}
 	return refusal("The image was not booted, because the request has not accepted "+strings.Join(ids, " and ")+". "+describe(risks), risks)
-}
-
-// addedPVC returns a PVC that the VM did not name at the request, or "".
-func addedPVC(m *model.Machine) string {
-	known := m.BootAction().PVCs
-	if known == nil {
-		return ""
-	}
-	for _, name := range m.VM.Template.UserPVCs() {
-		if !slices.Contains(known, name) {
-			return name
-		}
-	}
-	return ""
 }

@@ -1,6 +1,7 @@
 package media
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/url"
@@ -19,9 +20,10 @@ import (
 // image, but writes nothing.
 func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change redfish.Change, check *BootCheck) (*model.Medium, error) {
 	current := m.Medium(redfish.MediaCd)
-	if d := change.EnableDevice; d != nil && *d == model.VirtualCD && current != nil {
-		enabled := *m.Installation().CD
+	if change.EnableDevice != nil { // no other drive is ever disabled
+		enabled := *cmp.Or(m.Installation().CD, r.EmptyMedium(m))
 		enabled.Once = false
+		enabled.Enabled = true
 		return &enabled, nil
 	}
 	step, err := plan.NextHTTPBootStep(m, change)

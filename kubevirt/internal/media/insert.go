@@ -204,7 +204,15 @@ func (in *insertion) describe(found imagesource.Found) {
 func (in *insertion) numbered(m *model.Machine) model.Medium {
 	old, next := m.Medium(in.device), in.next
 	next.ID, next.Insertion, next.Verify, next.LegacyPVC = in.r.NewID(), m.NextInsertion(in.device), old.VerifySetting(), old.LegacyPVCName()
+	if in.device == redfish.MediaCd {
+		next.BootPermit = m.PermitForInsertion(in.r.Claims(m.Namespace), in.r.Now())
+	}
 	return next
+}
+
+// EmptyMedium returns a medium that holds the settings of a device that has never had an image.
+func (r *Reconciler) EmptyMedium(m *model.Machine) *model.Medium {
+	return &model.Medium{Version: model.MediumVersion, VM: m.VM.UID, ID: r.NewID(), State: model.MediaEmpty, Since: r.Now().UTC()}
 }
 
 // SetMedium writes the device's annotation and the resulting template changes in one patch.

@@ -26,6 +26,8 @@ type Reconciler struct {
 	NewID func() string
 	// ProbeTimeout limits the probe of an image URL during a request that has no login and boots nothing.
 	ProbeTimeout time.Duration
+	// Claims returns the cached PVCs of a namespace.
+	Claims func(namespace string) model.Claims
 	// RequeueAfter schedules another reconcile of a VM.
 	RequeueAfter func(model.Key, time.Duration)
 

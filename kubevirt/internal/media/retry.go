@@ -59,8 +59,7 @@ func (r *Reconciler) retryImport(ctx context.Context, m *model.Machine, device r
 		}
 		next := in.numbered(m)
 		next.HTTPBoot = old.HTTPBoot
-		next.Once = old.Once
-		next.Installing = old.Installing
+		next.BootPermit = old.BootPermit
 		return r.ClassifyError(plan.Call{}, r.SetMedium(ctx, m, device, &next))
 	})
 }

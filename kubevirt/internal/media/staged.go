@@ -61,7 +61,8 @@ func (in *insertion) prepareUpload(ctx context.Context, options bootimage.Option
 // Medium returns a new insertion of the image for the machine's CD.
 func (s StagedImage) Medium(m *model.Machine) *model.Medium {
 	medium := s.in.numbered(m)
-	medium.LegacyPVC = "" // it stays with the CD until the action is applied
+	medium.LegacyPVC = ""                  // it stays with the CD until the action is applied
+	medium.BootPermit = model.BootPermit{} // it gets its own then
 	return &medium
 }
 

@@ -139,5 +139,8 @@ func (m *Machine) RebootReplacesInstaller(caps Capabilities) bool {
 	return !m.RebootRepeatsInstaller(caps) && !m.ShouldBootAfterDisk(OnceFromCD, caps, efi)
 }
 
+// LosesBootEntries reports whether the boot entries that a guest creates end with its VMI.
+func (h *Hardware) LosesBootEntries() bool { return h.EFI && !h.Present.Persistent }
+
 // HasBootloader reports whether the spec selects BIOS or UEFI itself.
 func (h *Hardware) HasBootloader() bool { return h.Present.bootloader }

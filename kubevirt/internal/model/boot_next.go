@@ -20,7 +20,7 @@ type NextBoot struct {
 func (m *Machine) NextBoot() NextBoot {
 	var next NextBoot
 	if cd := m.currentCD(); cd.IsInserted() && !cd.IsAdopted() {
-		next = m.devicesWithImage().WithSpentCD(cd.IsSpent()).nextBoot(m.Override())
+		next = m.devicesWithImage().WithDisabledCD(m.isCDDisabled(cd)).nextBoot(m.Override())
 	} else {
 		next = m.BootDevices().nextBoot(m.Override())
 	}
@@ -34,9 +34,17 @@ func (m *Machine) NextBoot() NextBoot {
 // NextBootWithImage is NextBoot under the boot state b, with a new image in the virtual CD. It has at least that device.
 func (m *Machine) NextBootWithImage(b *BootState) NextBoot { return m.devicesWithImage().nextBoot(b) }
 
-// BootsImageOnce reports whether the image of a KubeVirt.BootImage would leave the boot order. It stays if the VM can boot
-// nothing else, as without a disk: the image is then its only system.
-func (m *Machine) BootsImageOnce() bool { return len(m.NextBootWithImage(&noOverride).Devices) > 1 }
+// CanReachInsertedImage reports whether the firmware could start an image that a client inserts now, without another request.
+func (m *Machine) CanReachInsertedImage() bool {
+	armed := m.NextBootWithImage(m.Override()).ArmedInstaller
+	isSelected := armed != nil && armed.VirtualCD || m.Override().CDPosition != nil
+	cd := m.Medium(redfish.MediaCd)
+	if isSelected || cd.isEnabledTray() {
+		return true
+	}
+	takesDisc := m.HasTray(redfish.MediaCd) && !m.VMI.Hardware.Drive(redfish.MediaCd).IsFixed()
+	return takesDisc && slices.Contains(m.VMI.Hardware.BootSequence(), VirtualCD) // a VMI keeps its boot order
+}
 
 func (m *Machine) devicesWithImage() BootDevices {
 	return ListBootDevices(&m.VM.Template, m.Override(), true).WithImageIn(VirtualCD.ID)

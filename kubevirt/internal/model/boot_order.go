@@ -18,8 +18,10 @@ type BootDevice struct {
 	Order, UserOrder, DesiredOrder int64
 	medium                         bootorder.Medium
 	VirtualCD                      bool
-	// spent is true for a virtual CD whose image has had its one boot.
-	spent bool
+	// disabled is true for the drive of an image that may start only if a client selects it.
+	disabled bool
+	// hasImage is true for the drive that holds the image of the virtual CD. That can be the legacy implementation's.
+	hasImage bool
 	// besideImage is true for the other CD-ROM drives of a VM whose virtual CD holds an image.
 	besideImage bool
 	// Implicit is true for a disk that the user did not list.
@@ -70,6 +72,7 @@ func (l BootDevices) WithImageIn(drive string) BootDevices {
 		}
 		if d.Name == drive {
 			d.medium = bootorder.AnyContent
+			d.hasImage = true
 		} else {
 			d.besideImage = true
 		}
@@ -77,17 +80,19 @@ func (l BootDevices) WithImageIn(drive string) BootDevices {
 	return l
 }
 
-// WithSpentCD notes whether the image of the virtual CD is spent. It returns l.
-func (l BootDevices) WithSpentCD(spent bool) BootDevices {
+// WithDisabledCD notes [Installation.IsCDDisabled]. It returns l.
+func (l BootDevices) WithDisabledCD(disabled bool) BootDevices {
 	for _, d := range l {
-		d.spent = spent && d.VirtualCD
+		// The legacy implementation's drive is part of the user's order. Whoever has put it first has selected it.
+		isLegacyFallback := d.hasImage && !d.VirtualCD && slices.Index(l.UserSequence(), d) > 0
+		d.disabled = disabled && (d.VirtualCD || isLegacyFallback)
 	}
 	return l
 }
 
 // IsDisabled reports whether the firmware skips the device unless an override selects it. A client that has moved the
 // virtual CD in the persistent order has selected whatever it holds.
-func (d *BootDevice) IsDisabled(b *BootState) bool { return d.spent && b.CDPosition == nil }
+func (d *BootDevice) IsDisabled(b *BootState) bool { return d.disabled && b.CDPosition == nil }
 
 // resolveDuplicates renumbers the user's boot orders permanently if a saved one has since been given to another device.
 func (l BootDevices) resolveDuplicates() {

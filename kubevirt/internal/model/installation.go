@@ -23,6 +23,10 @@ type Installation struct {
 	// IsImageBehindDisk is true if the active VMI falls through to an image that must not run again after its
 	// installation. A VMI keeps its boot order for life, so this can outlast the installation.
 	IsImageBehindDisk bool
+	// IsCDDisabled is true if a new VMI has the virtual CD in its boot order only if a client selects it.
+	IsCDDisabled bool
+	// SurvivesReboot is true if a reboot that the log shows does not end the installation.
+	SurvivesReboot bool
 }
 
 // InstallationPhase is how far the installation from an image is. It can outlast any number of VMIs. Until it has finished,
@@ -32,7 +36,7 @@ type InstallationPhase uint8
 const (
 	// NoInstallation means that the drive is empty, or that no installation from its image has begun.
 	NoInstallation InstallationPhase = iota
-	// InstallationAwaited has yet to get its first guest.
+	// InstallationAwaited has yet to get its first guest: KubeVirt.BootImage is starting one, or the disks are blank.
 	InstallationAwaited
 	// InstallationRunning has an active VMI.
 	InstallationRunning
@@ -63,11 +67,12 @@ func (m *Machine) Installation() Installation {
 	if !m.HasVM() {
 		return Installation{}
 	}
-	i := Installation{CD: m.currentCD()}
-	i.Record = m.installerBoot(i.CD)
+	cd := m.currentCD()
+	i := Installation{CD: cd, IsCDDisabled: m.isCDDisabled(cd), SurvivesReboot: cd != nil && m.survivesReboot(cd.BootPermit)}
+	i.Record = m.installerBoot(cd)
 	i.Target = m.installerTarget(i.Record)
-	i.Phase = m.installationPhase(i.CD, i.Target)
-	i.IsImageBehindDisk = m.isImageBehindDisk()
+	i.Phase = m.installationPhase(cd, i.Target)
+	i.IsImageBehindDisk = m.isImageBehindDisk(cd)
 	return i
 }
 
@@ -86,10 +91,7 @@ func (i Installation) MayRunInstaller(now time.Time) bool {
 
 // MustNotBootImage reports whether the active VMI can still reach an image that has left the boot order. The service
 // follows the log of such a VMI, and replaces it if the firmware starts the image.
-func (i Installation) MustNotBootImage() bool { return i.IsImageBehindDisk && i.CD.IsSpent() }
-
-// IsSpent reports whether the firmware may try the image only if a client selects it. m may be nil.
-func (m *Medium) IsSpent() bool { return m != nil && m.Once && !m.Installing }
+func (i Installation) MustNotBootImage() bool { return i.IsImageBehindDisk && i.IsCDDisabled }
 
 func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 	if !m.IsActive() || !r.Describes(m.VMI.UID) {
@@ -104,12 +106,16 @@ func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 }
 
 func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) InstallationPhase {
-	switch {
-	case cd.IsInserted() && cd.IsSpent():
-		return InstallationFinished
-	case cd == nil || !cd.Installing:
+	if !cd.IsInserted() {
 		return NoInstallation
-	case m.awaitsImageGuest():
+	}
+	hasBegun := cd.Claims != nil || !cd.FromInsertMedia
+	switch {
+	case m.isCDDisabled(cd) && hasBegun:
+		return InstallationFinished
+	case !m.isUnfinished(cd):
+		return NoInstallation
+	case cd.Blank, m.awaitsImageGuest():
 		return InstallationAwaited
 	case target != NoInstaller:
 		return InstallationRunning
@@ -119,8 +125,7 @@ func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) Installa
 }
 
 // isImageBehindDisk requires the image to be the first CD, because the log does not say which drive is which.
-func (m *Machine) isImageBehindDisk() bool {
-	cd := m.Medium(redfish.MediaCd)
+func (m *Machine) isImageBehindDisk(cd *Medium) bool {
 	if !cd.IsInserted() || !cd.Once || !m.IsActive() {
 		return false
 	}
@@ -129,51 +134,5 @@ func (m *Machine) isImageBehindDisk() bool {
 	}
 	sequence := m.VMI.Hardware.firmwareSequence()
 	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool { return d.Kind == bootorder.CD && d.CanBoot() })
-	return i > 0 && sequence[i].Name == VirtualCD.ID
-}
-
-// currentCD is [Installation.CD] alone, for the boot order, which is needed far more often than the rest.
-func (m *Machine) currentCD() *Medium {
-	cd := m.Medium(redfish.MediaCd)
-	if !cd.Is(MediaReady) || cd.IsAdopted() || cd.IsNewerFormat() {
-		return cd
-	}
-	// An installation is left out if its end would change nothing. That of a member always matters, because the controller
-	// must not take its live ISO for the installed system.
-	isTracked := cd.Once || m.memberReport() != nil
-	hasBegun := cd.Installing || isTracked && m.IsCDOverrideConsumed()
-	isInstalling := hasBegun && !m.hasInstallerFinished()
-	if isInstalling == cd.Installing {
-		return cd
-	}
-	next := *cd
-	next.Installing = isInstalling
-	return &next
-}
-
-// hasInstallerFinished reports whether the last installer has rebooted or powered off by itself, or its VMI runs the disk.
-func (m *Machine) hasInstallerFinished() bool {
-	if m.awaitsImageGuest() { // all evidence is about earlier guests
-		return false
-	}
-	last := record.ParseInstallation(m.VM.Annotations.InstallerBoot)
-	if uid := m.unrecordedInstaller(last); uid != "" {
-		last = record.Installation{VMI: uid}
-	}
-	hasBootedDisk := last.Disk || last.Describes(m.healthyMemberVMI())
-	hasEndedItself := last.Rebooted || last.Describes(m.exitedUID)
-	return hasBootedDisk || hasEndedItself
-}
-
-// awaitsImageGuest reports whether KubeVirt.BootImage has inserted its image, and no guest has started with it yet.
-func (m *Machine) awaitsImageGuest() bool {
-	return m.BootAction().IsApplied() && !m.IsCDOverrideConsumed()
-}
-
-// healthyMemberVMI returns the UID of the VMI that the controller has found to run the installed system, or "".
-func (m *Machine) healthyMemberVMI() string {
-	if report := m.memberReport(); report != nil && report.Phase == record.MemberHealthy {
-		return report.VMI
-	}
-	return ""
+	return i > 0 && sequence[i].Name == cdDrive(cd)
 }

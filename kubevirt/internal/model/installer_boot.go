@@ -2,7 +2,6 @@ package model
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -34,13 +33,13 @@ func (m *Machine) installerBoot(cd *Medium) record.Installation {
 	return m.withDiskTried(r)
 }
 
-// continuesInstallation reports whether the guest may have fallen through to the image of an unfinished installation.
+// continuesInstallation reports whether the guest may have booted the image of an unfinished installation without a one-time
+// boot: by falling through to it, or with a Continuous override.
 func (m *Machine) continuesInstallation(cd *Medium) bool {
-	isInstalling := cd != nil && cd.Installing && !m.awaitsImageGuest()
-	if !isInstalling || !m.HasRunningGuest() {
+	if !m.HasRunningGuest() || !m.isUnfinished(cd) || m.awaitsImageGuest() {
 		return false
 	}
-	return slices.Index(m.VMI.Hardware.BootSequence(), VirtualCD) > 0
+	return imagePosition(&m.VMI.Hardware, cd) > 0 || m.runsContinuousImage()
 }
 
 // ContinuedInstallation returns a new record for the active VMI, which has no one-time boot of its own.

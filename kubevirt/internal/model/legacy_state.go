@@ -116,6 +116,7 @@ func (l *LegacyState) convertMedium(m *Machine) {
 	}
 	if importing {
 		l.CD.State = MediaImporting
+		l.CD.BootPermit = BootPermit{Once: true, FromInsertMedia: true}
 	}
 }
 

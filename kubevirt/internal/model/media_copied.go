@@ -27,10 +27,10 @@ func (r *VM) copiedMedium(device redfish.MediaID, original *Medium) *Medium {
 		medium.Image, medium.UserName = original.Image, original.UserName
 		medium.Unverified, medium.Inherited = original.Unverified, original.Inherited
 		medium.HTTPBoot = original.HTTPBoot
-		medium.Once = original.Once
-		medium.Installing = original.Installing
+		medium.BootPermit = original.BootPermit
 	} else if d := r.Template.Disk(markers.CdDisk); d != nil && device == redfish.MediaCd {
-		medium.Once = d.BootOrder == 0 // only the spec tells that the image was spent
+		// Nothing shows that the image was selected for these disks.
+		medium.Once = d.BootOrder == 0 || r.Template.hasPersistentDisk()
 	}
 	return medium
 }

@@ -30,8 +30,10 @@ type DesiredDrive struct {
 	Hotpluggable bool
 	// Legacy keeps the CD of the legacy implementation unchanged.
 	Legacy bool
-	// Installing and Spent are those of the CD's medium.
-	Installing, Spent bool
+	// Installing is true for a CD whose image has an unfinished installation.
+	Installing bool
+	// Disabled is [Installation.IsCDDisabled].
+	Disabled bool
 }
 
 // isMediaDrive reports whether the named disk is a virtual media drive.
@@ -82,14 +84,15 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 	for _, device := range MediaDevices {
 		medium, volume := m.Medium(device), m.DesiredVolume(device)
 		drive := DesiredDrive{Device: device, Volume: volume}
-		if device == redfish.MediaCd && medium != nil {
-			current := m.currentCD()
-			drive.Installing = current.Installing
-			drive.Spent = current.IsSpent()
+		if device == redfish.MediaCd {
+			cd := m.currentCD()
+			drive.Installing = m.isUnfinished(cd)
+			drive.Disabled = m.isCDDisabled(cd)
 		}
 		switch {
 		case medium.IsAdopted():
-			list = append(list, DesiredDrive{Device: device, Legacy: true})
+			drive.Legacy = true
+			list = append(list, drive)
 		case volume != "":
 			drive.Hotpluggable = medium.Hotpluggable && caps.EmptyTray
 			list = append(list, drive)

@@ -37,10 +37,7 @@ type Medium struct {
 	Inherited bool `json:"inherited,omitempty"`
 	// HTTPBoot is true if the service inserted the image for the boot target UefiHttp. It then also ejects it.
 	HTTPBoot bool `json:"httpBoot,omitempty"`
-	// Once is true for the image of KubeVirt.BootImage, which leaves the boot order when its installation has ended.
-	Once bool `json:"once,omitempty"`
-	// Installing is true until then; see [Installation]. The controller reads it with [record.IsInstalling].
-	Installing bool `json:"installing,omitempty"`
+	BootPermit
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
 	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.
@@ -219,7 +216,7 @@ func (m *Medium) AsEjected(now time.Time) *Medium {
 		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message, Remedy: m.Remedy,
 	}
 	next.LegacyPVC, next.Deferred = m.LegacyPVC, m.Deferred
-	next.Once = m.IsSpent() // a new bootOrder for the empty drive would make KubeVirt ask for a restart
+	next.Once = true // a release then keeps the empty drive out of the boot order too
 	if m.State == MediaImporting {
 		next.Cancelled, next.Ended = true, now.UTC()
 	}

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -44,6 +45,21 @@ func BootActionPostponement(m *model.Machine) string {
 		return "A volume migration is in progress."
 	}
 	return m.StorageOperation()
+}
+
+// BootActionDiskChange returns why the running action must not boot its image with the VM's present disks, or "".
+func BootActionDiskChange(m *model.Machine) string {
+	known := m.BootAction().PVCs
+	if known == nil {
+		return ""
+	}
+	for _, name := range m.VM.Template.UserPVCs() {
+		if !slices.Contains(known, name) {
+			return "PersistentVolumeClaim " + name + " was added to the VM after the request, and the ISO might overwrite it. " +
+				"To boot the ISO with that disk, repeat the request."
+		}
+	}
+	return ""
 }
 
 // bootActionStep takes a KubeVirt.BootImage a step further. An action that succeeds is ended by [Template], in the patch
@@ -156,6 +172,7 @@ func startingStep(m *model.Machine, in Input) Step {
 	fail := func(why remedy.Failure) Step {
 		return undoBootAction(m, undo{outcome: model.ActionFailed, why: why}, in)
 	}
+	diskChange := BootActionDiskChange(m)
 	switch {
 	case !hasActionsCD(m):
 		return cancel("Another client has ejected or replaced the image.")
@@ -165,6 +182,8 @@ func startingStep(m *model.Machine, in Input) Step {
 		return fail(model.ImportFailed(cd.Failure()))
 	case start == nil:
 		return undoBootAction(m, undo{outcome: model.ActionCancelled, why: remedy.Without("The pending start was removed from the VM."), staysOff: true}, in)
+	case start.IsWaiting() && diskChange != "": // as while the previous guest shuts down
+		return fail(remedy.Without(diskChange))
 	case start.IsWaiting(): // it has a timeout of its own
 		return Step{}
 	case start.State == record.StartFailed:

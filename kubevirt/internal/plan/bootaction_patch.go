@@ -61,8 +61,7 @@ func applyBootAction(m *model.Machine, action model.BootAction, medium model.Med
 	old := m.Installation().CD
 	medium.Verify = old.VerifySetting()
 	medium.LegacyPVC = old.LegacyPVCName()
-	medium.Once = m.BootsImageOnce()
-	medium.Installing = medium.Once
+	medium.BootPermit = m.PermitForBootImage()
 	patch := setCDAndOverride(m, &medium, model.OnceFromCD, in.Caps)
 
 	action.State = model.ActionStarting

@@ -133,6 +133,7 @@ func (d *fakeVM) machine() *model.Machine {
 			continue
 		}
 		medium := &model.Medium{Version: model.MediumVersion, State: model.MediaReady, Insertion: d.insertion, Hotpluggable: v.Hotpluggable}
+		medium.Enabled = true // these tests are about the order of the devices, and not about when an image may start
 		m = m.WithMedium(v.Device, medium)
 	}
 	m.TrackHistory()

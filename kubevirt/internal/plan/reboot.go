@@ -43,7 +43,8 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
 	if bootsOneTimeImage {
 		patch.storeCD(m) // the replaced record may have been the evidence that the image is spent
-		return patch, followsInstaller(boot) || installation.Phase == model.InstallationFinished
+		endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
+		return patch, endsInstallation || installation.IsCDDisabled
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
 }

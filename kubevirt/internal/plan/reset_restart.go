@@ -57,7 +57,9 @@ func RestartInstaller(m *model.Machine, boot Patch, in ResetInput) []Call {
 	if !r.canHalt() || !canStartAgain {
 		return nil
 	}
-	return r.startLater(append(patchCalls(boot), r.stopCallsBeforeStart(true)...)...)
+	// A start request can only be the one that has created this VMI. KubeVirt may remove it at any moment, so it is withdrawn
+	// while a conflict still lets the caller plan again.
+	return append(r.withdrawCalls(), r.startLater(append(patchCalls(boot), r.haltCalls(true)...)...)...)
 }
 
 // stopCallsBeforeStart is powerOff without cancelling the pending start. It sets Halted if it can, because the stop and the

@@ -20,12 +20,27 @@ func Template(m *model.Machine, boot *model.BootState, drives []model.DesiredDri
 	return p.plan(boot, drives)
 }
 
-// TemplateForBoot is [Template] for a request that sets the boot settings or starts the VM. Only such a request may
-// turn on the serial output of BIOS: nothing changes a VM's firmware in the background.
+// TemplateForBoot is [Template] for a request that sets the boot settings.
 func TemplateForBoot(m *model.Machine, boot *model.BootState, caps model.Capabilities) Patch {
-	p := templatePlanner{m: m, h: &m.VM.Template, caps: caps, mayAddSerial: true}
+	p := templatePlanner{m: m, h: &m.VM.Template, caps: caps, occasion: forBootSettings}
 	return p.plan(boot, m.DesiredDrives(caps))
 }
+
+// TemplateForStart is [Template] for a start or a restart.
+func TemplateForStart(m *model.Machine, caps model.Capabilities) Patch {
+	p := templatePlanner{m: m, h: &m.VM.Template, caps: caps, occasion: forStart}
+	return p.plan(nil, m.DesiredDrives(caps))
+}
+
+// occasion is why a template is planned.
+type occasion uint8
+
+const (
+	// forUpkeep never turns on the serial output of BIOS: nothing changes a VM's firmware in the background.
+	forUpkeep occasion = iota
+	forBootSettings
+	forStart
+)
 
 func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDrive) Patch {
 	m, caps := p.m, p.caps
@@ -41,7 +56,8 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 		return d.Legacy || d.Volume == "" && !canBeEmpty
 	})
 	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil).WithImageIn(m.ImageDrive(drives))
-	p.devices.WithSpentCD(slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Spent }))
+	p.devices.WithDisabledCD(slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Disabled }))
+	p.isInstalling = slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Installing })
 	if medium := m.Medium(redfish.MediaCd); p.h.HasLegacyCD(medium) && !slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Legacy }) {
 		p.obsoleteCD = p.h.LegacyCD
 		p.devices = slices.DeleteFunc(p.devices, func(d *model.BootDevice) bool { return d.Name == markers.LegacyDisk })
@@ -49,6 +65,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	p.updateAfterDisk()
 	p.devices.AssignOrders(&p.boot)
 	p.avoidNICOrders()
+	p.keepOrderOfEmptyTray()
 	p.planBootOrders()
 	p.planRebootPolicy()
 	p.planSerialOutput()
@@ -68,12 +85,14 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 // templatePlanner collects patch operations in an order that keeps list indexes valid: updates, then removals from last
 // to first, then appends.
 type templatePlanner struct {
-	m            *model.Machine
-	h            *model.Hardware
-	caps         model.Capabilities
-	drives       []model.DesiredDrive
-	devices      model.BootDevices
-	mayAddSerial bool
+	m        *model.Machine
+	h        *model.Hardware
+	caps     model.Capabilities
+	drives   []model.DesiredDrive
+	devices  model.BootDevices
+	occasion occasion
+	// isInstalling is true while the image of the virtual CD has an unfinished installation.
+	isInstalling bool
 	// obsoleteCD is the legacy implementation's drive, if it is to be removed.
 	obsoleteCD *model.Drive
 	// boot becomes the new annotation.
@@ -120,6 +139,22 @@ func (p *templatePlanner) updateAfterDisk() {
 	if annotated || outdated {
 		efi, _ := m.Firmware()
 		boot.AfterDisk, boot.DiskFirst = m.ShouldBootAfterDisk(boot, p.caps, efi), m.VM.DiskFirst
+	}
+}
+
+// keepOrderOfEmptyTray spares a running VM a change that is only about an empty tray, because KubeVirt would ask for a
+// restart. The tray leaves the boot order when the VM is off, or with the next other change.
+func (p *templatePlanner) keepOrderOfEmptyTray() {
+	isRunning := p.m.IsActive() || p.m.WillStart()
+	tray := p.desiredDrive(redfish.MediaCd)
+	isEmpty := tray != nil && tray.Volume == ""
+	if !isRunning || !isEmpty || p.occasion == forStart {
+		return
+	}
+	changed := p.devices.Filter(func(d *model.BootDevice) bool { return d.Order != d.DesiredOrder })
+	onlyRemovesTray := len(changed) == 1 && changed[0].VirtualCD && changed[0].DesiredOrder == 0
+	if onlyRemovesTray && slices.Index(p.h.BootSequence(), model.VirtualCD) > 0 {
+		changed[0].DesiredOrder = changed[0].Order
 	}
 }
 

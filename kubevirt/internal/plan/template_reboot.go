@@ -1,8 +1,6 @@
 package plan
 
 import (
-	"slices"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -37,12 +35,11 @@ func (p *templatePlanner) planSerialOutput() {
 	if !p.h.BIOSSerial { // the bootloader may have been replaced
 		p.boot.Serial = ""
 	}
-	isInstalling := slices.ContainsFunc(p.drives, func(d model.DesiredDrive) bool { return d.Installing })
-	needed := (p.boot.NeedsBootLog() || isInstalling) && p.m.CanLogBoots(p.caps)
+	needed := (p.boot.NeedsBootLog() || p.isInstalling) && p.m.CanLogBoots(p.caps)
 	// An expansion may stem from a VMI that had useSerial, so only the template tells whether the next one gets it.
 	silent := !p.m.FirmwareSource().EFI && !p.h.BIOSSerial
 	switch {
-	case needed && p.mayAddSerial && silent:
+	case needed && p.occasion != forUpkeep && silent:
 		p.addUseSerial()
 	case !needed && p.boot.Serial != "":
 		p.removeUseSerial()

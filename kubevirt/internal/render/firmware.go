@@ -30,7 +30,7 @@ func lostStateConditions(m *model.Machine) (list []redfish.Condition) {
 	b := m.Override()
 	isDue := b.IsArmed() && !b.TargetsDisk()
 	mayBeRunning := m.IsActive() && mayRunInstaller(m.VMI)
-	if isDue && losesBootEntries(m.FirmwareSource()) || mayBeRunning && losesBootEntries(&m.VMI.Hardware) {
+	if isDue && m.FirmwareSource().LosesBootEntries() || mayBeRunning && m.VMI.Hardware.LosesBootEntries() {
 		list = append(list, newCondition(redfish.HealthWarning, bootEntriesLost.String(), time.Time{}))
 	}
 	if isDue && m.WillHaveVolatileTPM() || mayBeRunning && m.VMI.Hardware.HasVolatileTPM() {
@@ -38,8 +38,6 @@ func lostStateConditions(m *model.Machine) (list []redfish.Condition) {
 	}
 	return list
 }
-
-func losesBootEntries(h *model.Hardware) bool { return h.EFI && !h.Present.Persistent }
 
 // mayRunInstaller includes a virtual CD behind the disk, which the firmware reaches while the disk is blank.
 func mayRunInstaller(vmi *model.VMI) bool {

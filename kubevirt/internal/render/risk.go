@@ -75,7 +75,7 @@ func dataRisks(m *model.Machine, in Input) (list []risk.Risk) {
 // overwrittenByImage is the risk of BootImage, and of the requests that set up such a boot by hand.
 func overwrittenByImage(m *model.Machine, reason record.DataReason) risk.Risk {
 	r := risk.New(risk.DataOverwritten, "The disks may contain data, which the ISO may overwrite: "+reason.String()+".", "")
-	if armed := m.NextBootWithImage(m.Override()).ArmedInstaller; armed != nil && armed.VirtualCD {
+	if m.CanReachInsertedImage() {
 		r.Actions = []risk.Action{risk.BootImage, risk.Insert}
 	}
 	for _, target := range m.InstallerTargets() {
@@ -141,7 +141,7 @@ func imageRisks(m *model.Machine, in Input) []risk.Risk {
 	m = m.WithDiskHistory(in.Claims) // as the boot itself is planned
 	list := slices.Concat(discardedInstallation(m), otherBootDevice(m, m.Override().WithoutOverride()), probedInstaller(m),
 		changingMACAddresses(m), blockedMigration(m, in.ImageAccess))
-	if losesBootEntries(m.FirmwareSource()) {
+	if m.FirmwareSource().LosesBootEntries() {
 		list = append(list, bootEntriesLost)
 	}
 	if m.WillHaveVolatileTPM() {

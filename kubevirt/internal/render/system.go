@@ -56,7 +56,7 @@ func System(m *model.Machine, in Input) *redfish.System {
 		KubeVirt: platformOf(m),
 	}
 	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.WithDiskHistory(in.Claims).RebootRepeatsInstaller(*in.Capabilities)
-	s.KubeVirt.LosesBootEntries = losesBootEntries(m.FirmwareSource())
+	s.KubeVirt.LosesBootEntries = m.FirmwareSource().LosesBootEntries()
 	s.KubeVirt.Member = Member(m, in.Claims, in.Now)
 	s.KubeVirt.Report = riskReport(m, power, in)
 	if in.isOutOfDate() {

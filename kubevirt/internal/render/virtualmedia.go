@@ -58,6 +58,9 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 	for _, c := range lastingConditions(m, device) {
 		add(c)
 	}
+	if device == redfish.MediaCd {
+		add(unselectedImageCondition(m))
+	}
 	if !m.IsMissingFromTemplate(device) {
 		add(guestCondition(m, device, now))
 	}

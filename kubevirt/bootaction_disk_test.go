@@ -1,0 +1,37 @@
+package kubevirt
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+func TestBootImageIsUndoneIfTheVMGetsAnotherDiskWhileItsGuestShutsDown(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	previous := f.powerOn(t)
+	finishShutdown := f.cluster.blockShutdown(t)
+	task := f.boot(t, "/a.iso", redfish.ResetGracefulRestart)
+	f.waitForNode0(t, func(m *model.Machine) bool { return m.BootAction().IsApplied() && m.IsStopping() })
+
+	f.patchVMJSON(t, "node-0", withOtherDisk)
+	f.requireOutcome(t, task, redfish.TaskException, "node-1-root was added to the VM")
+	finishShutdown()
+	require.False(t, triesVirtualCD(&f.waitForNextGuest(t, previous.VMI.UID).VMI.Hardware))
+}
+
+func TestEnablingAnISOBehindUsedDisksNeedsConsent(t *testing.T) {
+	t.Parallel()
+	f := insertLiveISO(t, "1.9")
+	change := redfish.Change{EnableDevice: &model.VirtualCD, Accepted: risk.Accepted{}}
+	require.ErrorIs(t, f.node0(t).Configure(t.Context(), change), redfish.ErrConsent)
+
+	change.Accepted = risk.Accepted{risk.DataOverwritten}
+	f.configure(t, change)
+	require.Empty(t, f.node0(t).Describe().Boot.Disabled)
+}
