@@ -14,6 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -185,4 +187,15 @@ func (b *Backend) bootImage(ctx context.Context, m *model.Machine, in plan.Input
 		release(ctx, err)
 	}
 	return err
+}
+
+// reportUndoneEdits sees every patch of a VM, so that no rule and no request overwrites another writer's change in silence.
+func (b *Backend) reportUndoneEdits(m *model.Machine, patched *model.VM) {
+	for _, edit := range m.UndoneEdits(patched) {
+		message := render.UndoneEdit(edit)
+		b.Logger.Warn("undid an edit of the VM", "system", m.EnhancedID(), "namespace", m.Namespace, "reason", message)
+		b.recorder.Record(recorder.Event{
+			Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: b.Now(), Reason: "RedfishEditUndone", Message: message, IsWarning: true,
+		})
+	}
 }
