@@ -178,15 +178,10 @@ func (m *Machine) afterBegin(cd *Medium) BootPermit {
 
 // afterEnd returns the permit p, without its installation if that has ended.
 func (m *Machine) afterEnd(cd *Medium, p BootPermit) BootPermit {
-	isFromRelease := m.isFromRelease(cd)
-	if !p.Installing && !isFromRelease {
+	if !p.Installing && !m.isFromRelease(cd) {
 		return p
 	}
-	hasOtherDisk := p.Claims != nil && m.VM.Template.hasClaimBeyond(p.Claims)
-	hasLeftBootOrder := isFromRelease && imagePosition(&m.VM.Template, cd) < 0
-	awaitsVMIWatch := m.VM.HasVMI && m.VMI == nil // that VMI may have the image
-	isNoLongerBlank := p.Blank && !m.isUnused() && !awaitsVMIWatch
-	if hasOtherDisk || hasLeftBootOrder || isNoLongerBlank {
+	if m.hasLostPermit(cd, p) {
 		return p.withdrawn()
 	}
 	last := m.lastInstaller()
@@ -201,6 +196,15 @@ func (m *Machine) afterEnd(cd *Medium, p BootPermit) BootPermit {
 		p.Installing = false
 	}
 	return p
+}
+
+// hasLostPermit reports whether the reason for which the image has stayed in the boot order no longer holds.
+func (m *Machine) hasLostPermit(cd *Medium, p BootPermit) bool {
+	hasOtherDisk := p.Claims != nil && m.VM.Template.hasClaimBeyond(p.Claims)
+	hasLeftBootOrder := m.isFromRelease(cd) && imagePosition(&m.VM.Template, cd) < 0
+	awaitsVMIWatch := m.VM.HasVMI && m.VMI == nil // that VMI may have the image
+	isNoLongerBlank := p.Blank && !m.isUnused() && !awaitsVMIWatch
+	return hasOtherDisk || hasLeftBootOrder || isNoLongerBlank
 }
 
 // survivesReboot reports whether the installation goes on after its guest has rebooted or powered off by itself, as a
