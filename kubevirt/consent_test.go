@@ -19,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
 var (
@@ -138,13 +139,16 @@ func TestInsertionNeedsConsentForAnOverrideThatIsSetDuringItsProbe(t *testing.T)
 	require.NoError(t, err, "a repetition changes nothing")
 }
 
-func TestEjectOfAnImageThatAStartAwaitsNeedsConsent(t *testing.T) {
+func TestEjectOrReplacementOfAnImageThatAStartAwaitsNeedsConsent(t *testing.T) {
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{})
 	f.preventScheduling(t)
 	f.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 	f.reset(t, redfish.ResetOn)
 	requireUnaccepted(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaCd, acceptNothing), risk.InstallerNeedsImage)
+	f.images.serveBytes("/other.iso", iso.Image("GUEST-CONTENT live"))
+	_, err := f.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: f.images.URL + "/other.iso", Replace: true, Accepted: acceptOverwrite})
+	requireUnaccepted(t, err, risk.InstallerNeedsImage)
 	require.True(t, f.node0(t).Medium(redfish.MediaCd).IsInserted())
 	require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaUSB, acceptNothing))
 	require.NoError(t, f.node0(t).EjectMedia(t.Context(), redfish.MediaCd, risk.Accepted{risk.InstallerNeedsImage}))

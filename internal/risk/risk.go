@@ -66,7 +66,7 @@ var catalog = map[ID]Risk{
 	QuorumLoss:          {Actions: disrupting, Consent: "Break quorum"},
 	DataOverwritten:     {Actions: booting, Consent: "Overwrite any data on the disks"},
 	GuestRunning:        {Actions: booting, Consent: "Restart the guest"},
-	InstallerNeedsImage: {Actions: []Action{Eject}, Consent: "Take the image from the installer"},
+	InstallerNeedsImage: {Actions: []Action{Insert, Eject}, Consent: "Take the image from the installer"},
 	InstallerRepeats:    {Actions: booting, Consent: "Run the installer again at every reboot"},
 
 	QuorumReduced:         {Actions: disrupting},
