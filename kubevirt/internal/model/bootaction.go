@@ -104,7 +104,8 @@ func ParseBootAction(text, vmUID string) *BootAction {
 		return nil
 	}
 	a.Medium = ParseMedium(a.Medium.String()) // the same checks as for any medium
-	if a.Medium == nil || a.IsRunning() && (!a.Medium.Is(MediaImporting) || a.Medium.LegacyPVC != "") {
+	isNewImport := a.Medium.Is(MediaImporting) && a.Medium.LegacyPVC == ""
+	if a.Medium == nil || a.IsRunning() && !isNewImport {
 		return nil
 	}
 	return &a

@@ -99,16 +99,9 @@ func (m *Machine) FindGuestClaim(match func(Key) bool) *string {
 
 // PersistentPVCs returns the distinct PVCs of the persistent disks of the VM and of its active VMI.
 func (m *Machine) PersistentPVCs() (names []string) {
-	specs := []*Hardware{&m.VM.Template}
+	names = m.VM.Template.writableClaims()
 	if m.IsActive() {
-		specs = append(specs, &m.VMI.Hardware)
-	}
-	for _, h := range specs {
-		for i := range h.Disks {
-			if d := &h.Disks[i]; d.PVC != "" && h.IsPersistentDisk(d) {
-				names = append(names, d.PVC)
-			}
-		}
+		names = append(names, m.VMI.Hardware.writableClaims()...)
 	}
 	slices.Sort(names)
 	return slices.Compact(names)

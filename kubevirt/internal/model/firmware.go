@@ -68,12 +68,13 @@ func (m *Machine) SecureBootOf(h *Hardware) bool {
 // FixedSecureBoot returns the only Secure Boot state that the VM can have with UEFI, or nil if it can have both.
 func (m *Machine) FixedSecureBoot() *bool {
 	h := m.FirmwareSource()
+	hasStore := m.StatePVC != nil || m.IsActive() && m.VMI.Hardware.Present.Persistent
 	switch stored := m.CurrentEFIStore(); {
 	case !m.HasPersistentEFI():
 		return nil
 	case stored != nil:
 		return &stored.SecureBoot
-	case h.EFI && (m.StatePVC != nil || m.IsActive() && m.VMI.Hardware.Present.Persistent):
+	case h.EFI && hasStore:
 		return &h.SecureBoot
 	default:
 		return nil
@@ -158,5 +159,6 @@ func (m *Machine) FirmwareSource() *Hardware {
 
 // LeavesToPreference reports whether the VM's preference can change the firmware that the bootloader gives.
 func (m *Machine) LeavesToPreference(b Bootloader) bool {
-	return m.VM.Preference != "" && (b.Kind == "" || b.Kind == BootloaderEFI && b.SecureBoot == "")
+	isIncomplete := b.Kind == "" || b.Kind == BootloaderEFI && b.SecureBoot == ""
+	return m.VM.Preference != "" && isIncomplete
 }

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
@@ -142,12 +143,10 @@ func (m *Machine) UnusedDisks(now time.Time) *record.UnusedDisks {
 
 // hasOtherDisk reports whether an installer could write to a claim that is not among these.
 func (h *Hardware) hasOtherDisk(claims map[string]string) bool {
-	for _, d := range h.Disks {
-		if _, listed := claims[d.PVC]; !listed && d.PVC != "" && !d.CDROM && !h.isMediaDrive(d.Name) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(h.writableClaims(), func(name string) bool {
+		_, isListed := claims[name]
+		return !isListed
+	})
 }
 
 // installDeadline returns when a member's first installation stops counting as one, or zero.

@@ -122,7 +122,8 @@ func importingStep(m *model.Machine, in Input) Step {
 	attach := deviceStep(staged, redfish.MediaCd, in.MediaInput)
 	isImported := attach.Verb == MediaAttach && !m.IsImportingInto(redfish.MediaUSB)
 	isRestarting := a.Previous.On && m.HasRequest(model.ActionStart) // virt-controller would turn Halted into Always
-	if !isImported || isRestarting || in.CapsErr != nil || BootActionPostponement(m) != "" {
+	canChangeVM := in.CapsErr == nil && BootActionPostponement(m) == ""
+	if !isImported || isRestarting || !canChangeVM {
 		return Step{Due: deadline}
 	}
 	medium := AttachedMedium(staged, redfish.MediaCd, attach.Hotpluggable, in.Now)

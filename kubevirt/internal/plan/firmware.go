@@ -23,7 +23,8 @@ func configureFirmware(m *model.Machine, change redfish.Change) (firmwarePlan, e
 	shown := m.Override().ShownFirmware(&m.VM.Template)
 	record := *cmp.Or(shown, newFirmwareChange(m))
 	efi, secure := requestedFirmware(old, fixed, change)
-	if efi && record.Suspended && fixed == nil && change.SecureBoot == nil {
+	isSecureBootOpen := fixed == nil && change.SecureBoot == nil // neither the store nor the request decides
+	if efi && record.Suspended && isSecureBootOpen {
 		secure = true
 	}
 	if err := checkFirmware(m, change, efi, secure); err != nil {
@@ -32,7 +33,8 @@ func configureFirmware(m *model.Machine, change redfish.Change) (firmwarePlan, e
 	if shown == nil && efi == old.EFI && secure == old.SecureBoot {
 		return firmwarePlan{}, nil
 	}
-	record.Suspended = !efi && change.SecureBoot == nil && (old.SecureBoot || record.Suspended)
+	hadSecureBoot := old.SecureBoot || record.Suspended
+	record.Suspended = !efi && change.SecureBoot == nil && hadSecureBoot
 	return planFirmware(m, record, efi, secure), nil
 }
 
@@ -40,8 +42,9 @@ func configureFirmware(m *model.Machine, change redfish.Change) (firmwarePlan, e
 func checkFirmware(m *model.Machine, change redfish.Change, efi, secure bool) error {
 	old, fixed := m.FirmwareSource(), m.FixedSecureBoot()
 	architecture := cmp.Or(m.VM.Template.Architecture, model.ArchitectureAMD64)
+	contradictsStore := fixed != nil && secure != *fixed
 	switch {
-	case efi && change.SecureBoot != nil && fixed != nil && secure != *fixed:
+	case efi && change.SecureBoot != nil && contradictsStore:
 		return Conflict(m.SecureBootRemedy())
 	case efi != old.EFI && architecture != model.ArchitectureAMD64:
 		return Invalid("The boot mode cannot be changed on architecture " + architecture + ".")
@@ -131,7 +134,8 @@ func (p *Patch) setSecureBootRequest(m *model.Machine, enable *bool) {
 		return
 	}
 	record, fixed := m.RecordedEFIStore(), m.FixedSecureBoot()
-	requested := !*enable && m.FirmwareSource().EFI && fixed != nil && *fixed
+	isEnforced := fixed != nil && *fixed
+	requested := !*enable && m.FirmwareSource().EFI && isEnforced
 	if record.Version > model.EFIStoreVersion || !requested && !record.DisableRequested {
 		return
 	}
@@ -144,12 +148,14 @@ func (p *Patch) setSecureBootRequest(m *model.Machine, enable *bool) {
 // A spec that has it enabled like the store keeps it, so that KubeVirt goes on choosing the firmware that suits the store.
 func requestedFirmware(old *model.Hardware, fixed *bool, change redfish.Change) (efi, secure bool) {
 	efi, secure = old.EFI, old.SecureBoot
+	isEnforced := fixed != nil && *fixed
 	if change.UEFI != nil && *change.UEFI != efi {
 		efi = *change.UEFI
-		secure = efi && fixed != nil && *fixed
+		secure = efi && isEnforced
 	}
 	if change.SecureBoot != nil {
-		secure = *change.SecureBoot || efi && secure && fixed != nil && *fixed
+		staysSecure := efi && secure && isEnforced
+		secure = *change.SecureBoot || staysSecure
 	}
 	return efi, secure
 }
