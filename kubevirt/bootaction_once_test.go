@@ -23,8 +23,8 @@ var kubeVirtReleases = map[string]string{"with rebootPolicy": "1.9", "without re
 
 const withoutConsoleLog = `{"spec":{"template":{"spec":{"domain":{"devices":{"logSerialConsole":false}}}}}}`
 
-// startInstallation boots node-0, whose disk does not boot, from an image that waits for the test.
-func startInstallation(t *testing.T, release string, patches ...string) (*bootFixture, *model.Machine) {
+// prepareLiveISO serves /live.iso, an image that waits for the test. node-0 is off, and its disk does not boot.
+func prepareLiveISO(t *testing.T, release string, patches ...string) *bootFixture {
 	t.Helper()
 	f := startBootFixture(t, sim.Options{KubeVirt: release})
 	f.configure(t, modeltest.BootOverride(redfish.BootDisabled, redfish.BootNone))
@@ -35,6 +35,13 @@ func startInstallation(t *testing.T, release string, patches ...string) (*bootFi
 	}
 	f.setDiskContent(t, "blank")
 	f.images.serveBytes("/live.iso", iso.Image("GUEST-CONTENT live"))
+	return f
+}
+
+// startInstallation boots that image with BootImage.
+func startInstallation(t *testing.T, release string, patches ...string) (*bootFixture, *model.Machine) {
+	t.Helper()
+	f := prepareLiveISO(t, release, patches...)
 	f.requireOutcome(t, f.boot(t, "/live.iso", redfish.ResetOn), redfish.TaskCompleted, "")
 	f.waitForBoots(t, "cd")
 	return f, f.waitForNode0(t, isSettledOn)

@@ -18,7 +18,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
 const (
@@ -28,18 +27,9 @@ const (
 	notInBootOrder = "is not in the boot order"
 )
 
-// insertLiveISO inserts an image that waits for the test into node-0, which is off and whose disk does not boot.
 func insertLiveISO(t *testing.T, release string, patches ...string) *bootFixture {
 	t.Helper()
-	f := startBootFixture(t, sim.Options{KubeVirt: release})
-	f.configure(t, modeltest.BootOverride(redfish.BootDisabled, redfish.BootNone))
-	f.eject(t, "node-0")
-	f.patchVM(t, `{"spec":{"template":{"spec":{"networks":null,"domain":{"devices":{"interfaces":null}}}}}}`)
-	for _, patch := range patches {
-		f.patchVM(t, patch)
-	}
-	f.setDiskContent(t, "blank")
-	f.images.serveBytes("/live.iso", iso.Image("GUEST-CONTENT live"))
+	f := prepareLiveISO(t, release, patches...)
 	f.insert(t, "node-0", f.images.URL+"/live.iso")
 	f.waitForNode0(t, hasCDState(model.MediaReady))
 	return f

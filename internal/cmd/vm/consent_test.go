@@ -214,7 +214,7 @@ func TestReplaceGetsTheServersVerdictOnTheImageWhateverTheOldVMRisks(t *testing.
 func TestReplaceBootsUnattendedEvenIfTheInstallerMayRepeat(t *testing.T) {
 	t.Parallel()
 	s := secondAttempt(t, noLogs)
-	require.Contains(t, s.run(t, "power off vm/prod-0 --force"), "prod-0: Off\n")
+	require.Contains(t, s.run(t, "power off vm/prod-0 --force --accept-risk QuorumLoss"), "prod-0: Off\n")
 	s.markUsed(t, 0)
 	require.Regexp(t, "(?s)prod-0: warning: "+loopWarning+".*prod-0: started", s.run(t, "install --iso "+s.iso))
 }

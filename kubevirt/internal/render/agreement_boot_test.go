@@ -91,6 +91,8 @@ func TestStartingAnArmedInstallerRisksTheData(t *testing.T) {
 			system := func(vmi *kubevirtv1.VirtualMachineInstance) *redfish.System {
 				return renderSystem(modeltest.WithCD(asServerSees(t, vm, vmi), modeltest.Medium(tc.medium)), nil)
 			}
+			require.True(t, overwritesData(system(&o.Instances[0]), risk.Insert), "the VMI has an empty tray in its boot order")
+			setDevices(&o.Instances[0].Spec, "root:1")
 			running := system(&o.Instances[0])
 			require.Equal(t, tc.next, running.KubeVirt.Report.NextBoot)
 			require.Equal(t, tc.start, overwritesData(running, risk.Restart))
