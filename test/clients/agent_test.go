@@ -129,12 +129,17 @@ func (a *agent) run(ctx context.Context, command agentCommand) (object, error) {
 	case "deploy.execute_deploy_step":
 		return succeeded("execute_deploy_step", object{"deploy_step": command.Params.Step}), a.writeDisk(ctx, "os")
 	case "standby.power_off":
-		_, err := a.virt.KubevirtV1().VirtualMachineInstances(namespace).Patch(ctx, a.name, types.MergePatchType,
-			annotationPatch(guest.KeyDo, "shutdown"), metav1.PatchOptions{})
-		return object{"command_name": "power_off", "command_status": "RUNNING"}, err
+		return object{"command_name": "power_off", "command_status": "RUNNING"}, a.tellGuest(ctx, "shutdown")
 	default:
 		return nil, fmt.Errorf("unknown command %s", command.Name)
 	}
+}
+
+// tellGuest makes the guest do something by itself; see [guest.KeyDo].
+func (m *machine) tellGuest(ctx context.Context, action string) error {
+	_, err := m.virt.KubevirtV1().VirtualMachineInstances(namespace).Patch(ctx, m.name, types.MergePatchType,
+		annotationPatch(guest.KeyDo, action), metav1.PatchOptions{})
+	return err
 }
 
 func (m *machine) rootClaim() string { return m.name + "-root" }

@@ -1,11 +1,16 @@
 package clients
 
 import (
+	"net/http"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -30,6 +35,7 @@ func TestLabDefaultResetProtectionWithRealClients(t *testing.T) {
 		{"Ironic powers off and deploys all together", redeployTogether},
 		{"Ironic powers off and deploys one after the other", redeployInTurn},
 		{"Ironic deploys each while the others run", redeployRolling},
+		{"boot installs all again, with imports that end at different times", p.bootWithStaggeredImports},
 	} {
 		require.True(t, t.Run(step.name, func(t *testing.T) {
 			p.followMembers(t)
@@ -101,6 +107,61 @@ func redeployRolling(t *testing.T, agents []*agent) {
 	for _, a := range agents {
 		redeploy(t, a)
 	}
+}
+
+// bootWithStaggeredImports lets an import end only when the controller has seen the previous member go down. The server's
+// second check therefore finds a control plane that has no member to spare, and then one without quorum.
+func (p *controlPlane) bootWithStaggeredImports(t *testing.T, _ []*agent) {
+	iso, finishOneImport := serveISOInTurns(t, "installer after=0s then=stay")
+	var before [][]string
+	for _, m := range p.members {
+		before = append(before, m.boots(t))
+	}
+	boot := harness.Product(t).Start(t, nil, "boot", "cp", "-n", namespace, "--iso", iso, "--accept-risk", "DataOverwritten,GuestRunning,QuorumLoss",
+		"--kubeconfig", p.lab.Kubeconfig, "--bmc-url", p.URL, "--insecure", "--username", username, "--password-file", harness.File(t, password))
+	for waiting := slices.Clone(p.members); len(waiting) > 0; {
+		finishOneImport()
+		next := -1
+		harness.Eventually(t, func() bool {
+			hasExited := boot.HasExited()
+			next = slices.IndexFunc(waiting, func(m *machine) bool { return m.runsFromCD(t) })
+			require.False(t, hasExited && next < 0, "boot has left out a member:\n%s", boot.Text())
+			return next >= 0
+		}, "no further member boots the ISO")
+		waiting[next].waitPhase(t, "Installing")
+		waiting = slices.Delete(waiting, next, next+1)
+	}
+	require.Equal(t, len(p.members), strings.Count(boot.Finish(t, 0), ": started"))
+
+	for i, m := range p.members {
+		harness.Eventually(t, func() bool { return m.vmi(t).Annotations[guest.KeyInstalled] != "" }, "%s is not installed", m.name)
+		require.NoError(t, m.tellGuest(t.Context(), "reboot"))
+		m.waitBoots(t, append(before[i], "cd", "root")...)
+	}
+}
+
+func (m *machine) runsFromCD(t *testing.T) bool {
+	t.Helper()
+	vmi := m.vmi(t)
+	return vmi != nil && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk
+}
+
+// serveISOInTurns serves an image that each VM imports for itself. Each call of finishOne lets one more download proceed.
+func serveISOInTurns(t *testing.T, content string) (url string, finishOne func()) {
+	t.Helper()
+	turns := make(chan struct{}, 3)
+	image := harness.GuestImage(content).Unshared()
+	server := harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if harness.IsDownload(r) {
+			select {
+			case <-turns:
+			case <-t.Context().Done():
+				return
+			}
+		}
+		image.ServeHTTP(w, r)
+	}))
+	return server.URL + "/boot.iso", func() { turns <- struct{}{} }
 }
 
 func (p *controlPlane) testFencingDuringADrain(t *testing.T) {

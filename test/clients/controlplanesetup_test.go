@@ -61,7 +61,7 @@ func startControlPlane(t *testing.T) *controlPlane {
 	p := &controlPlane{lab: lab, target: harness.StartOpenShift(t)}
 	lab.Kubectl(t, "create", "namespace", namespace)
 	lab.Kubectl(t, "create", "-n", namespace, "-f", harness.File(t, fmt.Sprintf(controlPlaneManifest, p.target.Kubeconfig)))
-	p.replica = serveCluster(t, lab.Kubeconfig)
+	p.replica = serveCluster(t, harness.Product(t), lab.Kubeconfig)
 	for i := range 3 {
 		m := &machine{
 			replica: p.replica, name: fmt.Sprint("cp-", i),

@@ -102,13 +102,20 @@ func (m *machine) serve(t testing.TB, apiURL string, env ...string) replica {
 	t.Helper()
 	api := m.cluster.RESTConfig()
 	api.Host = apiURL
-	return serveCluster(t, harness.KubeconfigFile(t, api), env...)
+	return serveCluster(t, harness.Product(t), harness.KubeconfigFile(t, api), env...)
 }
 
-func serveCluster(t testing.TB, kubeconfig string, env ...string) replica {
+func serveCluster(t testing.TB, program harness.Program, kubeconfig string, env ...string) replica {
 	t.Helper()
-	server := harness.Product(t).Serve(t, env, "--namespace", namespace,
-		"--config", harness.File(t, readFile(t, "testdata/config.yaml")), "--kubeconfig", kubeconfig)
+	return asAdministrator(program.Serve(t, env, serveFlags(t, kubeconfig)...))
+}
+
+func serveFlags(t testing.TB, kubeconfig string) []string {
+	t.Helper()
+	return []string{"--namespace", namespace, "--config", harness.File(t, readFile(t, "testdata/config.yaml")), "--kubeconfig", kubeconfig}
+}
+
+func asAdministrator(server harness.Server) replica {
 	server.Client = server.As(username, password)
 	return replica{server}
 }

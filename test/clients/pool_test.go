@@ -2,13 +2,17 @@ package clients
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -20,44 +24,52 @@ func TestLabIronicRunsTheExamplePool(t *testing.T) {
 	if !harness.LabIsRequested() {
 		t.Skip("needs real control planes: make test-lab-pool")
 	}
+	_, release := harness.Release(t, harness.Baseline)
 	for gates, kind := range map[string]string{"on": "capm3", "off": "hosted"} {
 		t.Run("gates "+gates, func(t *testing.T) {
 			t.Parallel()
-			testPoolLife(t, startPool(t, gates, kind))
+			testPoolLife(t, startPool(t, release, gates, kind))
 		})
 	}
 }
 
+// testPoolLife begins with the last release, which starts the first worker. This build starts the others.
 func testPoolLife(t *testing.T, p *pool) {
-	example := readFile(t, "../../manifests/examples/worker-pool.yaml")
-	p.create(t, example)
+	first, others, _ := strings.Cut(readFile(t, "../../manifests/examples/worker-pool.yaml"), "\n---\n")
+	p.create(t, first)
 	workers := p.register(t)
+	p.upgrade(t)
+	p.create(t, others)
+	workers = append(workers, p.register(t)...)
 	require.Len(t, workers, 3)
-	evicted, switchedOff, spare := workers[0], workers[1], workers[2]
+	inherited, switchedOff, spare := workers[0], workers[1], workers[2]
 	nodes := map[string]bool{}
 	for _, w := range workers {
 		nodes[w.vmi(t).Status.NodeName] = true
 	}
 	require.Len(t, nodes, 3, "the workers are spread over the nodes")
 
-	evicted.evict(t)
-	evicted.deploy(t)
+	for _, w := range []*worker{inherited, spare} {
+		w.reboot(t)
+		w.evict(t)
+	}
+	inherited.deploy(t)
 	switchedOff.change(t, "power", "power off")
 	switchedOff.expect("cd")
 	switchedOff.deploy(t)
 
-	evicted.remediate(t)
+	inherited.remediate(t)
 
-	first, _, _ := strings.Cut(example, "\n---\n")
 	p.create(t, strings.NewReplacer("worker-0", "worker-3", ":01:00", ":01:03").Replace(first))
 	added := p.register(t)
 	require.Len(t, added, 1)
+	added[0].evict(t)
 	added[0].deploy(t)
 
-	for _, w := range []*worker{evicted, switchedOff, added[0]} {
+	for _, w := range []*worker{inherited, switchedOff, added[0]} {
 		w.release(t)
 	}
-	evicted.deploy(t)
+	inherited.deploy(t)
 	spare.deploy(t)
 	for _, w := range append(workers, added...) {
 		w.waitBoots(t, w.history...)
@@ -97,6 +109,20 @@ func (w *worker) evict(t *testing.T) {
 	require.NoError(t, w.kube.CoreV1().Pods(namespace).DeleteCollection(t.Context(), metav1.DeleteOptions{}, pod))
 	w.expect("cd")
 	w.waitBoots(t, w.history...)
+}
+
+// reboot has a spare's guest reboot without having installed anything, which must not end its ISO's installation.
+func (w *worker) reboot(t *testing.T) {
+	t.Helper()
+	require.NoError(t, w.tellGuest(t.Context(), "reboot"))
+	w.expect("cd")
+	w.waitBoots(t, w.history...)
+	// The guest can be back in its ISO before the server has seen the reboot.
+	harness.Consistently(t, 3*time.Second, func() bool {
+		return slices.ContainsFunc(w.vm(t).Spec.Template.Spec.Domain.Devices.Disks, func(d virtv1.Disk) bool {
+			return d.Name == markers.CdDisk && d.BootOrder != nil
+		})
+	}, "the ISO of %s has left the boot order", w.name)
 }
 
 // deploy requires that the new system boots once.

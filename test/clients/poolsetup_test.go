@@ -25,7 +25,7 @@ type pool struct {
 	registered map[string]document
 }
 
-func startPool(t *testing.T, gates, kind string) *pool {
+func startPool(t *testing.T, server harness.Program, gates, kind string) *pool {
 	t.Helper()
 	p := &pool{ironic: startIronic(t), kind: kind, dir: t.TempDir()}
 	var err error
@@ -37,8 +37,17 @@ func startPool(t *testing.T, gates, kind string) *pool {
 	p.lab.Kubectl(t, "create", "namespace", namespace)
 	p.lab.Kubectl(t, "apply", "-n", namespace, "-f", harness.File(t,
 		"{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {name: machines}, spec: {config: '{}'}}"))
-	p.replica = serveCluster(t, p.lab.Kubeconfig)
+	p.replica = serveCluster(t, server, p.lab.Kubeconfig)
 	return p
+}
+
+// upgrade replaces the server with this build, at the address that Ironic knows.
+func (p *pool) upgrade(t *testing.T) {
+	t.Helper()
+	require.Zero(t, p.Terminate(t))
+	args := append([]string{"serve"}, serveFlags(t, p.lab.Kubeconfig)...)
+	p.replica = asAdministrator(harness.Product(t).Listen(t, p.address(), nil, args...))
+	p.WaitReady(t)
 }
 
 // create applies VMs, and the Secrets that they name.
