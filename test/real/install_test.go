@@ -1,11 +1,16 @@
 package real
 
 import (
+	"fmt"
 	"net/http"
+	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // The firmwares, as the guest names them.
@@ -28,12 +33,14 @@ type installation struct {
 	source        imageSource
 	runStrategy   kubevirtv1.VirtualMachineRunStrategy
 	startedBefore bool // with nothing to boot
+	persistentEFI bool
 }
 
 func TestISOInstallsOnceWithGatesOn(t *testing.T) {
 	testInstallations(t, gatesOn, map[string]installation{
 		"BIOS HTTP":                    {firmware: bios, source: plainHTTP},
 		"UEFI unverified HTTPS Manual": {firmware: uefi, source: unverifiedHTTPS, runStrategy: kubevirtv1.RunStrategyManual},
+		"UEFI persistent HTTP":         {firmware: uefi, source: plainHTTP, persistentEFI: true},
 		// KubeVirt starts such a VM when it is created.
 		"BIOS CA bundle RerunOnFailure": {firmware: bios, source: httpsWithCA, runStrategy: kubevirtv1.RunStrategyRerunOnFailure, startedBefore: true},
 	})
@@ -43,12 +50,15 @@ func TestISOInstallsOnceWithGatesOff(t *testing.T) {
 	testInstallations(t, gatesOff, map[string]installation{
 		"UEFI HTTP":                            {firmware: uefi, source: plainHTTP},
 		"BIOS unverified HTTPS started before": {firmware: bios, source: unverifiedHTTPS, startedBefore: true},
-		"UEFI CA bundle":                       {firmware: uefi, source: httpsWithCA},
+		"UEFI persistent CA bundle":            {firmware: uefi, source: httpsWithCA, persistentEFI: true},
 	})
 }
 
 func testInstallations(t *testing.T, disabled gates, cases map[string]installation) {
 	c := newCluster(t, disabled)
+	for _, namespace := range []string{c.namespace, c.caNamespace} {
+		kubectl(t, "-n", namespace, "apply", "-f", "../../manifests/rbac/console.yaml")
+	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -69,16 +79,39 @@ func testInstallations(t *testing.T, disabled gates, cases map[string]installati
 			if tc.runStrategy != "" {
 				require.EqualValues(t, tc.runStrategy, v.runStrategy())
 			}
+			v.requireNoInstallerAfterDiskFailure()
 		})
 	}
+}
+
+// nothingToBoot matches what SeaBIOS and OVMF print when they have tried every device.
+var nothingToBoot = regexp.MustCompile(`No bootable (device|option)|UEFI Interactive Shell`)
+
+// requireNoInstallerAfterDiskFailure has the installed system erase itself and reboot, with the ISO still inserted. Its VMI may
+// be older than the end of the installation, and then has the ISO behind the disk.
+func (v *vm) requireNoInstallerAfterDiskFailure() {
+	v.t.Helper()
+	want := v.bootLog()
+	v.t.Logf("the installed system's VMI has the ISO in its boot order: %t", triesImage(&v.vmi().Spec))
+	v.openSerial().send("dd if=/dev/zero of=/dev/vda bs=1M count=64 conv=fsync && reboot -f\r")
+
+	await(v.t, "the firmware to give up", func() string {
+		require.Equal(v.t, want, v.bootLog(), "something has booted")
+		logs := v.serialLogs()
+		return consoleTail(cursorMove.ReplaceAllString(logs[len(logs)-1], ""))
+	}, nothingToBoot.MatchString)
+	require.False(v.t, triesImage(&v.vmi().Spec))
+	require.True(v.t, slices.ContainsFunc(v.vmi().Spec.Volumes, func(volume kubevirtv1.Volume) bool { return volume.Name == markers.CdDisk }), "the guest has the ISO")
+	require.True(v.t, v.cd().Inserted)
 }
 
 // prepare returns a VM that is off, and the parameters of InsertMedia.
 func (tc installation) prepare(t *testing.T, c *cluster) (*vm, object) {
 	t.Helper()
-	options, media := vmOptions{runStrategy: tc.runStrategy}, object{"Image": c.httpsISO}
+	options := vmOptions{runStrategy: tc.runStrategy, domain: firmwareYAML(bios, "shell")}
+	media := object{"Image": c.httpsISO}
 	if tc.firmware == uefi {
-		options.domain = "firmware: {bootloader: {efi: {secureBoot: false}}}"
+		options.domain = fmt.Sprintf("firmware: {serial: shell, bootloader: {efi: {secureBoot: false, persistent: %t}}}", tc.persistentEFI)
 	}
 	switch tc.source {
 	case plainHTTP:

@@ -198,7 +198,7 @@ func (v *vm) requireInstallations(n int) {
 	v.t.Helper()
 	want := append([]string{"boot system bios"}, slices.Repeat(oneInstallation, n)...)
 	boots := func() []string {
-		return slices.DeleteFunc(v.bootLog(), func(line string) bool { return line == "shell" || line == "shutdown" })
+		return slices.DeleteFunc(v.bootLog(), func(line string) bool { return line == "shutdown" })
 	}
 	require.Equal(v.t, want, await(v.t, "the last boot", boots, func(log []string) bool { return len(log) >= len(want) }))
 	require.Contains(v.t, v.guestLog(), fmt.Sprint("generation ", n))

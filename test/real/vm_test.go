@@ -161,10 +161,10 @@ func (v *vm) guestLogs() [][]string {
 	return logs
 }
 
-// bootLog is guestLog without the changes of discs and the system's generation.
+// bootLog is guestLog without the changes of discs, the system's generation and the start of its shell.
 func (v *vm) bootLog() []string {
 	return slices.DeleteFunc(v.guestLog(), func(line string) bool {
-		return strings.HasPrefix(line, "disc ") || strings.HasPrefix(line, "generation ")
+		return strings.HasPrefix(line, "disc ") || strings.HasPrefix(line, "generation ") || line == "shell"
 	})
 }
 
