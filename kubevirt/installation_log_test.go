@@ -2,6 +2,7 @@ package kubevirt
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -9,8 +10,11 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -80,6 +84,27 @@ func TestRebootEndsOnDiskAfterAMigrationAndARestartOfTheServer(t *testing.T) {
 	}))
 	b.triggerGuestAction(t, "reboot")
 	b.requireBootFromDiskAfter(t, installer)
+}
+
+// A replica that was down reads both boots at once. So does any replica if the kernel is quiet until it reboots.
+func TestBootFromDiskEndsTheInstallationEvenIfTheNextBootFollowsAtOnce(t *testing.T) {
+	t.Parallel()
+	s := startOldCluster(t)
+	b, stop := s.startReplicaWith(t, loopbackMedia)
+	b.patchVM(t, toBIOS)
+	b.bootFromCD(t, redfish.BootOnce)
+	b.waitForFirstBoot(t)
+	stop()
+
+	b.evict(t)
+	b.waitForBoots(t, "cd root")
+	erase := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"blank",%q:"reboot"}}}`, guest.KeyContentOf+"root", guest.KeyDo)
+	_, err := b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "node-0", types.MergePatchType, erase, metav1.PatchOptions{})
+	require.NoError(t, err)
+	b.waitForBoots(t, "cd root cd")
+
+	b, _ = s.startReplicaWith(t, loopbackMedia)
+	b.waitForNode0(t, hasCDLeftBootOrder)
 }
 
 func TestFastSilentInstallerRunsAtMostTwice(t *testing.T) {

@@ -157,6 +157,9 @@ func (f *follower) handleBoots(ctx context.Context, current progress, boots <-ch
 			if !open {
 				return nil
 			}
+			if hasRunSystem(current.boot) && next.boot != current.boot { // it counts even if it has not lasted
+				err = f.handleBoot(ctx, current.boot)
+			}
 			if next.boot != current.boot {
 				bootSettled.Reset(settleTime(next.boot))
 			}
@@ -174,6 +177,9 @@ func (f *follower) handleBoots(ctx context.Context, current progress, boots <-ch
 		}
 	}
 }
+
+// hasRunSystem reports whether a kernel has run from a disk. A quiet one first prints something when it reboots.
+func hasRunSystem(boot bootlog.Boot) bool { return boot.Source == redfish.BootHdd && boot.Kernel }
 
 // settleTime is long for a disk that has shown no kernel: the controller takes a boot from it for an installed system.
 func settleTime(boot bootlog.Boot) time.Duration {
