@@ -73,8 +73,8 @@ func Sorted[T any, N int64 | uint](items []T, order func(T) N) []T {
 	return sorted
 }
 
-// Tried returns the items that the firmware tries, in that order. It never tries a device without a bootOrder, except
-// that libvirt gives one to the first disk if no device has any.
+// Tried returns the items that the firmware tries, in that order. Those have a bootOrder, and libvirt gives one to the
+// first disk if no device has any. If all of them fail, OVMF may still search the other drives for a loader.
 func Tried[T any](items []T, describe func(T) Device) []T {
 	order := func(item T) int64 { return describe(item).Order }
 	ordered := slices.DeleteFunc(Sorted(items, order), func(item T) bool { return order(item) <= 0 })
