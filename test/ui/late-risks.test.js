@@ -90,7 +90,7 @@ describe('a risk that comes up late', { concurrency: 2 }, () => {
     const Boot = { BootSourceOverrideEnabled: 'Once', BootSourceOverrideTarget: 'Cd' };
     await server.redfish('PATCH', uri('insert'), { Boot });
     await button(dialog, 'Insert').click();
-    await awaitDialog(page, /new risk.*may contain data.*will boot this ISO/);
+    await awaitDialog(page, /new risk.*may contain data.*may boot this ISO/);
     assert.equal((await read('insert', '/VirtualMedia/Cd')).Inserted, false);
     assert.equal(await dialog.getByLabel('ISO URL').inputValue(), Image);
     await consent(page, 'Insert');

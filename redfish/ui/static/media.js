@@ -61,7 +61,7 @@ function insertAction(medium) {
         el('p', {}, effect),
         Replace && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
         risks.some(({ Id }) => Id === 'DataOverwritten') &&
-          ui.notice('Warning', 'The VM will boot this ISO the next time that it starts.'),
+          ui.notice('Warning', 'The VM may boot this ISO at its next start or reboot.'),
         ...image.fields,
       ],
       change: (system, accepted) => ({
