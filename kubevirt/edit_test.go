@@ -143,3 +143,17 @@ func TestServersOwnChangesAreNoUndoneEdits(t *testing.T) {
 		require.Empty(t, f.undoneEdits(t))
 	}
 }
+
+func TestEmptyTrayThatTheServerHasLeftInTheBootOrderIsNoUndoneEdit(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	b, stop := s.startReplicaWith(t, loopbackMedia)
+	f := &bootFixture{Backend: b, cluster: s}
+	f.bootFromCD(t, redfish.BootOnce)
+	f.eject(t, "node-0")
+	require.False(t, hasCDLeftBootOrder(f.waitForNode0(t, hasCDState(model.MediaEmpty))))
+	f.reset(t, redfish.ResetForceOff)
+	f.waitForNode0(t, hasCDLeftBootOrder)
+	stop() // it sends the queued Events
+	require.Empty(t, f.undoneEdits(t))
+}

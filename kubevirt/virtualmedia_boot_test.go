@@ -58,6 +58,9 @@ func TestInsertedISOIsNotTriedBehindADiskThatMayHoldData(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := insertLiveISO(t, release)
+			require.True(t, slices.ContainsFunc(f.node0(t).Describe().KubeVirt.Report.Risks, func(r risk.Risk) bool {
+				return slices.Contains(r.Actions, risk.Start) && strings.Contains(r.Message, notInBootOrder)
+			}), "the commands and the web UI warn before a start")
 			require.False(t, triesVirtualCD(&f.powerOn(t).VMI.Hardware))
 			require.Contains(t, f.conditions(t), notInBootOrder)
 			require.Contains(t, fmt.Sprint(f.virtualMedia(t, "node-0", redfish.MediaCd).Status.Conditions), notInBootOrder)
@@ -150,7 +153,8 @@ func TestInsertedISOLeavesTheBootOrderWhenTheDiskHasBooted(t *testing.T) {
 				f.waitForNode0(t, hasCDLeftBootOrder)
 				f.setDiskContent(t, "labelled")
 				require.False(t, triesVirtualCD(&f.restartGuest(t).VMI.Hardware))
-				require.NotContains(t, f.conditions(t), notInBootOrder, "it has started")
+				require.NotContains(t, f.conditions(t), notInBootOrder)
+				require.Contains(t, fmt.Sprint(f.virtualMedia(t, "node-0", redfish.MediaCd).Status.Conditions), "has ended")
 			})
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"log/slog"
 	"maps"
+	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
@@ -43,9 +45,35 @@ func takeProperty(object map[string]json.RawMessage, path []string) json.RawMess
 	return taken
 }
 
+const misplacedListHint = "The list of risks must be in Oem.KubeVirt.AcceptedRisks, with exactly those names."
+
+// findMisplacedList returns the path of a member that looks like the list of risks, or "". The list itself must have been
+// taken out. Such a member cannot be ignored like other unknown ones, because a request without a list is not checked.
+// outer names the objects that should enclose the list.
+func findMisplacedList(object map[string]json.RawMessage, outer ...string) string {
+	for _, name := range slices.Sorted(maps.Keys(object)) {
+		if isSimilar(name, "AcceptedRisks") {
+			return name
+		}
+		var inner map[string]json.RawMessage
+		level := slices.IndexFunc(outer, func(want string) bool { return isSimilar(name, want) })
+		if level < 0 || json.Unmarshal(object[name], &inner) != nil {
+			continue
+		}
+		if path := findMisplacedList(inner, outer[level+1:]...); path != "" {
+			return name + "/" + path
+		}
+	}
+	return ""
+}
+
 // acceptedRisks returns the list of an action, or nil if it has none.
 func (p parameters) acceptedRisks() (risk.Accepted, error) {
-	list := takeAcceptedRisks(maps.Clone(p.values))
+	rest := maps.Clone(p.values)
+	list := takeAcceptedRisks(rest)
+	if path := findMisplacedList(rest, "Oem", "KubeVirt"); path != "" {
+		return nil, &Error{Status: http.StatusBadRequest, Message: MsgActionParameterUnknown, Args: []string{p.action, propertyName(path)}, Detail: misplacedListHint}
+	}
 	var accepted risk.Accepted
 	if json.Unmarshal(list, &accepted) != nil {
 		nested := parameters{action: p.action, values: map[string]json.RawMessage{acceptedRisksName: list}}
@@ -58,6 +86,9 @@ func (p parameters) acceptedRisks() (risk.Accepted, error) {
 // is none.
 func acceptedRisksOfPatch(body map[string]json.RawMessage) (risk.Accepted, error) {
 	list := takeAcceptedRisks(body)
+	if path := findMisplacedList(body, "Oem", "KubeVirt"); path != "" {
+		return nil, property{path: path}.error(MsgPropertyUnknown, misplacedListHint)
+	}
 	var accepted risk.Accepted
 	if json.Unmarshal(list, &accepted) != nil {
 		rejection := propertyError(MsgPropertyValueTypeError, acceptedRisksName, list)

@@ -63,6 +63,22 @@ func TestAcceptedRisksMustBeAListOfStrings(t *testing.T) {
 	}
 }
 
+// Ignoring it would turn the check off.
+func TestMisspelledOrMisplacedListOfRisksIsRejected(t *testing.T) {
+	for _, oem := range []string{
+		`{"KubeVirt":{"AcceptedRisk":[]}}`, `{"KubeVirt":{"acceptedRisks":[]}}`, `{"Kubevirt":{"AcceptedRisks":[]}}`,
+		`{"AcceptedRisks":[]}`, `{},"AcceptedRisks":[]`, `{},"oem":{"KubeVirt":{"AcceptedRisks":[]}}`,
+	} {
+		for _, r := range requestsWithRisks {
+			f := newBackend()
+			resp := r.send(f, oem)
+			require.Equal(t, http.StatusBadRequest, resp.Code, r.uri+" "+oem)
+			require.Contains(t, resp.Body.String(), "Oem", r.uri+" "+oem)
+			require.Empty(t, f.machines[0].records)
+		}
+	}
+}
+
 func TestAcceptedRisksAreNoPropertyOfAPatchAndAreAudited(t *testing.T) {
 	for _, r := range requestsWithRisks {
 		f := newBackend()
@@ -84,6 +100,7 @@ func TestRefusalListsTheUnacceptedRisks(t *testing.T) {
 		resp := r.send(f, `{"KubeVirt":{"AcceptedRisks":[]}}`)
 		require.Equal(t, http.StatusConflict, resp.Code, r.uri)
 		require.NotContains(t, resp.Body.String(), "ResourceInUse")
+		require.NotContains(t, resp.Body.String(), "ActionParameterValueConflict")
 		got := refusalIn(t, resp.Body.Bytes()).Oem.KubeVirt
 		require.Equal(t, "It has data.", got.Detail)
 		require.Equal(t, remedy.AcceptRisks, got.RemedyID)

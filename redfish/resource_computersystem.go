@@ -404,7 +404,7 @@ func resetSystem(req *request) error {
 		req.auditChange(ReasonReset, "requested reset "+value)
 	}
 	switch {
-	case errors.Is(err, ErrConflict):
+	case errors.Is(err, ErrConflict) && !errors.Is(err, ErrConsent):
 		return &Error{Status: http.StatusConflict, Message: MsgActionParameterValueConflict, Args: []string{"ResetType", value}, Err: err}
 	case err != nil:
 		return err

@@ -22,7 +22,7 @@ var remedies = map[remedy.ID]string{
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
 	remedy.OverwriteData:     "To go ahead anyway, use " + acceptFlag(risk.DataOverwritten) + ".",
-	remedy.AcceptRisks:       "To go ahead anyway, repeat the command, which then asks you, or names the IDs for --accept-risk.",
+	remedy.AcceptRisks:       "To go ahead anyway, repeat the command, and answer yes or name that risk in --accept-risk.",
 	remedy.Restart:           restartRemedy,
 	remedy.ForceRestart:      restartRemedy,
 	remedy.UseBIOS:           "Use an ISO for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",

@@ -67,17 +67,18 @@ func Refusal(unaccepted []risk.Risk) error {
 	if len(unaccepted) == 0 {
 		return nil
 	}
-	return refusal(describe(unaccepted), unaccepted)
+	return refusal("The request", unaccepted)
 }
 
-func refusal(reason string, risks []risk.Risk) error {
-	return &redfish.Refusal{Kind: redfish.ErrConsent, Reason: reason, Remedy: remedy.AcceptRisks, Risks: risks}
-}
-
-func describe(risks []risk.Risk) string {
-	messages := make([]string, len(risks))
-	for i, r := range risks {
-		messages[i] = r.Message
+// refusal names the IDs first, because a task stores only the start of the reason. subject begins that sentence.
+func refusal(subject string, risks []risk.Risk) error {
+	var ids, messages []string
+	for _, r := range risks {
+		if !slices.Contains(ids, string(r.ID)) {
+			ids = append(ids, string(r.ID))
+		}
+		messages = append(messages, r.Message)
 	}
-	return strings.Join(messages, " ")
+	reason := subject + " has not accepted " + strings.Join(ids, " and ") + ". " + strings.Join(messages, " ")
+	return &redfish.Refusal{Kind: redfish.ErrConsent, Reason: reason, Remedy: remedy.AcceptRisks, Risks: risks}
 }

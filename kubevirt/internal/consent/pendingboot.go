@@ -1,10 +1,6 @@
 package consent
 
 import (
-	"slices"
-	"strings"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -14,7 +10,7 @@ import (
 // Accepted must be the action's list. The action fails after ErrConflict, and waits after ErrUnavailable.
 func (c Check) PendingBoot(m *model.Machine) error {
 	if risks := c.BootImage(c.withUnknownMembersVoting(m)); len(risks) > 0 {
-		return pendingBootRefusal(c.BootImage(m))
+		return refusal("The image was not booted, because the request", c.BootImage(m))
 	}
 	if reason := plan.BootActionDiskChange(m); reason != "" {
 		return plan.Conflict(reason)
@@ -30,15 +26,4 @@ func (c Check) withUnknownMembersVoting(m *model.Machine) *model.Machine {
 	quorum := m.Quorum
 	quorum.Voting += c.UnknownMembers
 	return m.WithQuorum(quorum)
-}
-
-// pendingBootRefusal begins with the IDs, because the task stores only the start of the reason.
-func pendingBootRefusal(risks []risk.Risk) error {
-	var ids []string
-	for _, r := range risks {
-		if !slices.Contains(ids, string(r.ID)) {
-			ids = append(ids, string(r.ID))
-		}
-	}
-	return refusal("The image was not booted, because the request has not accepted "+strings.Join(ids, " and ")+". "+describe(risks), risks)
 }

@@ -71,12 +71,13 @@ func (m *Machine) hasEditedBootOrder() bool {
 	}
 	current := m.VM.Template.BootSequence()
 	desired := m.BootDevices().sequence(m.Override()).Options()
-	if !cd.IsInserted() { // an empty drive may get its place only with the next image
-		isCD := func(d redfish.BootDevice) bool { return d == VirtualCD }
-		current = slices.DeleteFunc(current, isCD)
-		desired = slices.DeleteFunc(desired, isCD)
+	if cd.IsInserted() {
+		return !slices.Equal(current, desired)
 	}
-	return m.hasStrayCDOrder() || !slices.Equal(current, desired)
+	// An empty drive may get its place only with the next image, and stays behind the disks while the VM runs.
+	isFirstUnasked := slices.Index(current, VirtualCD) == 0 && slices.Index(desired, VirtualCD) != 0
+	isCD := func(d redfish.BootDevice) bool { return d == VirtualCD }
+	return isFirstUnasked || !slices.Equal(slices.DeleteFunc(current, isCD), slices.DeleteFunc(desired, isCD))
 }
 
 // isChangedBetween reports whether the field of the edit differs between two templates.

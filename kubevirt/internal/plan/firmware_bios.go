@@ -40,6 +40,6 @@ func checkLegacyBesideTarget(m *model.Machine, change redfish.Change, claims mod
 	default:
 		return nil
 	}
-	reason := "The boot mode Legacy is permanent, and " + harm + ". Send the target with the mode UEFI or without a mode, or first set Legacy without a target."
+	reason := "The boot mode Legacy is permanent, and " + harm + ". Send the target with the mode UEFI or without a mode. To ask for the switch, send Legacy alone."
 	return &redfish.Refusal{Kind: redfish.ErrBootMode, Reason: reason}
 }

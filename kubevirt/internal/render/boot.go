@@ -17,22 +17,10 @@ func bootConditions(m *model.Machine, known *model.Capabilities, now time.Time) 
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
 	}
-	if c := unselectedImageCondition(m); c.Message != "" {
-		list = append(list, c)
+	if isImageUnselected(m, model.NoInstallation) {
+		list = append(list, newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{}))
 	}
 	return list
-}
-
-// unselectedImageCondition tells a client that has only inserted an image why it does not start. Otherwise it has no message.
-func unselectedImageCondition(m *model.Machine) redfish.Condition {
-	installation, b := m.Installation(), m.Override()
-	isUnused := installation.CD.IsInserted() && installation.Phase == model.NoInstallation
-	isSelected := b.BootsVirtualCD() || b.CDPosition != nil
-	if !isUnused || !installation.IsCDDisabled || isSelected {
-		return redfish.Condition{}
-	}
-	const message = "The inserted ISO is not in the boot order, because it could overwrite data on the disks. To boot it, set a boot override for the CD."
-	return newCondition(redfish.HealthOK, message, time.Time{})
 }
 
 func assumedCapabilities(m *model.Machine, known *model.Capabilities) model.Capabilities {

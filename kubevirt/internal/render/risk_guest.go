@@ -1,6 +1,7 @@
 package render
 
 import (
+	"slices"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
@@ -24,7 +25,7 @@ func guestRisks(m *model.Machine, power redfish.PowerState, in Input) (list []ri
 	if installation.MayRunInstaller(in.Now) && !m.IsStopping() && !hasPassedOverImage {
 		list = append(list, risk.New(risk.InstallerInterrupted, "The guest may be running an installer, which this interrupts.", ""))
 	}
-	return append(list, skippedShutdown(m)...)
+	return slices.Concat(list, skippedShutdown(m), unselectedImageRisks(m))
 }
 
 // hasNothingToInterrupt is for a VMI whose firmware has passed over the image.

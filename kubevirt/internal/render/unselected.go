@@ -1,0 +1,48 @@
+package render
+
+import (
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
+
+// This file tells a client why an inserted image does not start.
+
+const selectionRemedy = "To boot it, set a boot override for the CD."
+
+// unselectedImage is a warning before a start, and a condition with the same text.
+var unselectedImage = func() risk.Risk {
+	r := risk.New(risk.BootsOtherDevice, "The inserted ISO is not in the boot order, because it could overwrite data on the disks.", selectionRemedy)
+	r.Actions = []risk.Action{risk.Start, risk.Restart}
+	return r
+}()
+
+// isImageUnselected reports whether the virtual CD has an image in that phase which the next start would not try.
+func isImageUnselected(m *model.Machine, phase model.InstallationPhase) bool {
+	installation, b := m.Installation(), m.Override()
+	isLeftOut := installation.CD.IsInserted() && installation.IsCDDisabled
+	isSelected := b.BootsVirtualCD() || b.CDPosition != nil
+	return isLeftOut && installation.Phase == phase && !isSelected
+}
+
+// unselectedImageRisks is silent after an installation, when the user expects the disk to boot.
+func unselectedImageRisks(m *model.Machine) []risk.Risk {
+	if !isImageUnselected(m, model.NoInstallation) || m.BootAction().IsRunning() {
+		return nil
+	}
+	return []risk.Risk{unselectedImage}
+}
+
+// unselectedImageCondition is for the drive. It has no message unless the image is out of the boot order.
+func unselectedImageCondition(m *model.Machine) redfish.Condition {
+	switch {
+	case isImageUnselected(m, model.NoInstallation):
+		return newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{})
+	case isImageUnselected(m, model.InstallationFinished):
+		return newCondition(redfish.HealthOK, "The installation from this ISO has ended, so it has left the boot order. "+selectionRemedy, time.Time{})
+	default:
+		return redfish.Condition{}
+	}
+}
