@@ -224,7 +224,7 @@ func (f *bootFixture) asInsertedByARelease(t *testing.T) {
 	t.Helper()
 	var medium map[string]any
 	require.NoError(t, json.Unmarshal([]byte(f.liveVM(t).Annotations[markers.MediaCd]), &medium))
-	for _, field := range []string{"once", "installing", "insertMedia", "claims"} {
+	for _, field := range []string{"once", "installing", "unused", "insertMedia", "claims"} {
 		delete(medium, field)
 	}
 	value, err := json.Marshal(medium)

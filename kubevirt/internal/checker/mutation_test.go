@@ -167,7 +167,10 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 			scope{bound{racing: 1}, "Always VM: running an installer; without reb", "reboots"}, installerRunsOnce,
 		},
 		"an inserted image is put behind any disk": {
-			misreadingPermit(func(p *model.BootPermit) { p.Installing = p.Once }),
+			misreadingPermit(func(p *model.BootPermit) {
+				p.Installing = p.Once
+				p.Unused = false
+			}),
 			scope{bound{calm: 1}, "Always VM: off; with reb", "Insert"}, imageIsWanted,
 		},
 		"an installation goes on with another disk": {

@@ -13,7 +13,7 @@ type dataObserver struct {
 	isDiskNew bool
 	// installationDisk is the PVC on which the installation from the observed image has begun.
 	installationDisk string
-	// requestDisk is the PVC that the VM had when the BootImage that is importing was requested.
+	// requestDisk is the PVC that the VM had when the BootImage that is running was requested.
 	requestDisk string
 }
 
@@ -53,7 +53,12 @@ func (w *world) observeBootActionDisk(old, action *model.BootAction) {
 	if hasChangedVM && w.bootImageExceeds(action.Accepted) {
 		w.broken = listHolds
 	}
-	if !action.Is(model.ActionImporting) {
+	if !action.IsRunning() {
 		w.requestDisk = ""
 	}
+}
+
+// hasLostRequestDisk reports whether a BootImage is bound to fail, and with it any start that joins it.
+func (w *world) hasLostRequestDisk() bool {
+	return w.requestDisk != "" && w.requestDisk != diskOf(w.vm.spec)
 }

@@ -12,7 +12,9 @@ type imageObserver struct {
 	// isFromBootImage is false if that image came from InsertMedia.
 	isFromBootImage bool
 	installation    installationState
-	// isBeginUnseen is true while only a VMI shows that the installation has begun on a blank disk.
+	// hasJustBegun is true from the begin of an installation until the server is idle.
+	hasJustBegun bool
+	// isBeginUnseen is true while only a VMI shows that the installation has begun on a blank or an exchanged disk.
 	isBeginUnseen bool
 	// ejectedImage is the sequence number of the last image whose BootImage was pending at an eject, or 0.
 	ejectedImage int
@@ -47,6 +49,7 @@ func (w *world) observeImageBoot() {
 	switch {
 	case isSelected && (w.hasActionBooted || m.Boot.BootsVirtualCD()):
 		w.beginInstallation(cd)
+		w.isBeginUnseen = w.installationDisk == otherDisk
 	case isOnBlankDisk:
 		w.beginInstallation(cd)
 		w.isBeginUnseen = true
@@ -63,9 +66,11 @@ func (w *world) beginInstallation(cd *model.Medium) {
 	w.observedImage = int(cd.Insertion)
 	w.installationDisk = diskOf(w.vmi.template)
 	w.installation = installationOpen
-	if w.installationDisk != diskOf(w.vm.spec) {
+	isRepeat := isSameImage && w.hasJustBegun // the server may still act on the end of the previous VMI
+	if isRepeat || w.installationDisk != diskOf(w.vm.spec) {
 		w.installation = installationInDoubt
 	}
+	w.hasJustBegun = true
 }
 
 // observeFallThrough is called when the server has left a guest running that has booted the image behind its disk.
@@ -137,6 +142,9 @@ func (w *world) observeImageResponse(j *job) {
 func (w *world) checkImages() {
 	if w.keepsGuest && w.mustDeleteVMI() {
 		w.broken = ejectCancels
+	}
+	if w.isBeginUnseen && !w.vmi.isActive() {
+		w.installation = installationInDoubt
 	}
 	media := w.vm.records.Media
 	if media == nil || !media.CD.Is(model.MediaReady) {

@@ -144,7 +144,7 @@ func (w *world) observeResponse(j *job, succeeded bool, task string) {
 		w.mustRun = startEndsOn
 		if task != "" && task != w.task {
 			w.task = task
-			w.mayFail = w.hasFailedImport()
+			w.mayFail = w.hasFailedImport() || w.hasLostRequestDisk()
 			w.restoresGuest = j.wasRunning && w.isBootImageTask(task)
 			w.replaced = ""
 		}
@@ -351,6 +351,7 @@ func (w *world) observeIdle() *world {
 		next.checkImages()
 	}
 	next.checkNextBoot()
+	next.hasJustBegun = false
 	next.isBeginUnseen = false
 	next.isInstallerNew = false
 	next.wasExcused = false

@@ -33,3 +33,15 @@ func TestImageIsCutOffWhileKubeVirtRemovesTheStartRequest(t *testing.T) {
 func TestImageStaysBehindABlankDiskAlthoughTheVMIWatchLags(t *testing.T) {
 	newSearch(t, scope{bound{calm: 1, racing: 1, faults: 1}, "new; with reb", "^(On|Insert)"}, nil).check(t)
 }
+
+func TestInstallationWhoseVMIIsGoneDoesNotMoveToAnotherDisk(t *testing.T) {
+	newSearch(t, scope{bound{calm: 1, racing: 2}, "Always VM: off; with reb", "^(BootImage with On|ForceOff)|exchanged"}, nil).check(t)
+}
+
+func TestSelectedBootGoesOnAlthoughTheVMHasAnotherDiskByNow(t *testing.T) {
+	newSearch(t, scope{bound{calm: 1, racing: 1, faults: 1}, "new; without reb", "^BootImage with On|exchanged"}, nil).check(t)
+}
+
+func TestVMIOfACancelledBootImageBeginsNoInstallationOfThePreviousImage(t *testing.T) {
+	newSearch(t, scope{bound{calm: 1, racing: 2}, "new; with reb", "^(Insert|BootImage with On|ForceOff)"}, nil).check(t)
+}

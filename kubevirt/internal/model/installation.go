@@ -109,13 +109,12 @@ func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) Installa
 	if !cd.IsInserted() {
 		return NoInstallation
 	}
-	hasBegun := cd.Claims != nil || !cd.FromInsertMedia
 	switch {
-	case m.isCDDisabled(cd) && hasBegun:
+	case m.isCDDisabled(cd) && !cd.Unused:
 		return InstallationFinished
 	case !m.isUnfinished(cd):
 		return NoInstallation
-	case cd.Blank, m.awaitsImageGuest():
+	case cd.isForBlankDisks(), m.awaitsImageGuest():
 		return InstallationAwaited
 	case target != NoInstaller:
 		return InstallationRunning

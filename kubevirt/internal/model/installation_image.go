@@ -21,54 +21,39 @@ type BootPermit struct {
 	Once bool `json:"once,omitempty"`
 	// Installing is true until the installation has ended. The controller reads it with [record.IsInstalling].
 	Installing bool `json:"installing,omitempty"`
-	// Blank is true if Installing is set only because the disks are blank, and no VMI has had the image yet.
-	Blank bool `json:"blank,omitempty"`
+	// Unused is true until a VMI can boot the image. Installing is then true only if the disks are blank.
+	Unused bool `json:"unused,omitempty"`
 	// Enabled is true if a client has enabled the drive's boot option. That lasts until the next eject.
 	Enabled bool `json:"enabled,omitempty"`
 	// FromInsertMedia is false for the image of KubeVirt.BootImage. Any other may be a discovery ISO, in which a worker waits.
 	FromInsertMedia bool `json:"insertMedia,omitempty"`
-	// Claims are the PVCs that the installation may overwrite. It is nil if none has begun, or if a release has begun it.
+	// Claims are the PVCs that the installation may overwrite. It is nil for an image of an earlier release.
 	Claims []string `json:"claims,omitzero"`
 }
 
 func (p BootPermit) equal(other BootPermit) bool {
 	flags := func(p BootPermit) [5]bool {
-		return [...]bool{p.Once, p.Installing, p.Blank, p.Enabled, p.Claims == nil}
+		return [...]bool{p.Once, p.Installing, p.Unused, p.Enabled, p.Claims == nil}
 	}
 	return flags(p) == flags(other) && slices.Equal(p.Claims, other.Claims)
 }
+
+// isForBlankDisks reports whether the image is in the boot order only because the disks were blank when it was inserted.
+func (p BootPermit) isForBlankDisks() bool { return p.Installing && p.Unused }
 
 // ended returns the permit of an image that has left the boot order, unless a client has enabled it.
 func (p BootPermit) ended() BootPermit {
 	p.Once = !p.Enabled
 	p.Installing = false
-	p.Blank = false
 	return p
-}
-
-// withdrawn is ended for an installation whose disks are no longer those for which it was permitted.
-func (p BootPermit) withdrawn() BootPermit {
-	p.Claims = nil
-	return p.ended()
 }
 
 // PermitForInsertion returns the permit of an image that a client inserts into the virtual CD now.
 func (m *Machine) PermitForInsertion(claims Claims, now time.Time) BootPermit {
-	p := BootPermit{FromInsertMedia: true}
-	if m.Medium(redfish.MediaCd).isEnabledTray() {
-		p.Enabled = true
-		return p
-	}
-	if !m.hasStorage() {
-		p.Claims = m.VM.Template.writableClaims()
-		return p
-	}
-	p.Once = true
-	if m.isUnused() && !m.DataReason(claims, now).MayHoldData() {
-		p.Installing = true
-		p.Blank = true
-		p.Claims = m.VM.Template.writableClaims()
-	}
+	p := BootPermit{FromInsertMedia: true, Unused: true, Claims: m.VM.Template.writableClaims()}
+	p.Enabled = m.Medium(redfish.MediaCd).isEnabledTray()
+	p.Once = !p.Enabled && m.hasStorage()
+	p.Installing = p.Once && m.hasUntouchedDisks() && !m.DataReason(claims, now).MayHoldData()
 	return p
 }
 
@@ -89,8 +74,8 @@ func (h *Hardware) hasPersistentDisk() bool {
 	return slices.ContainsFunc(h.Disks, func(d Disk) bool { return h.IsPersistentDisk(&d) })
 }
 
-// isUnused reports whether the VM's own objects show nothing that could have put data on its disks.
-func (m *Machine) isUnused() bool {
+// hasUntouchedDisks reports whether the VM's own objects show nothing that could have put data on its disks.
+func (m *Machine) hasUntouchedDisks() bool {
 	hasOtherData := m.inheritsDisks() || m.IsRestoring() || m.WillHaveHostDevices()
 	return !m.HasStarted() && !hasOtherData
 }
@@ -163,17 +148,24 @@ func (m *Machine) afterBegin(cd *Medium) BootPermit {
 	isTracked := p.Once || m.memberReport() != nil
 	switch {
 	case isTracked && m.hasBootedSelectedImage():
-		booted := &m.VM.Template
-		if m.VMI != nil {
-			booted = &m.VMI.Hardware
-		}
 		p.Installing = true
-		p.Blank = false
-		p.Claims = booted.writableClaims()
-	case p.Blank && m.VMI != nil && imagePosition(&m.VMI.Hardware, cd) >= 0:
-		p.Blank = false
+		p.Unused = false
+		if m.VMI != nil { // the template may have other disks by now
+			p.Claims = m.VMI.Hardware.writableClaims()
+		}
+	case p.isForBlankDisks() && m.canVMIBoot(cd):
+		p.Unused = false
 	}
 	return p
+}
+
+// canVMIBoot reports whether there is a VMI that has this very image in its boot order.
+func (m *Machine) canVMIBoot(cd *Medium) bool {
+	if m.VMI == nil {
+		return false
+	}
+	h := &m.VMI.Hardware
+	return h.UsesVolume(m.AttachedVolumeName(redfish.MediaCd, cd)) && imagePosition(h, cd) >= 0
 }
 
 // afterEnd returns the permit p, without its installation if that has ended.
@@ -182,7 +174,7 @@ func (m *Machine) afterEnd(cd *Medium, p BootPermit) BootPermit {
 		return p
 	}
 	if m.hasLostPermit(cd, p) {
-		return p.withdrawn()
+		return p.ended()
 	}
 	last := m.lastInstaller()
 	hasBootedDisk := last.Disk || last.Describes(m.healthyMemberVMI())
@@ -203,7 +195,7 @@ func (m *Machine) hasLostPermit(cd *Medium, p BootPermit) bool {
 	hasOtherDisk := p.Claims != nil && m.VM.Template.hasClaimBeyond(p.Claims)
 	hasLeftBootOrder := m.isFromRelease(cd) && imagePosition(&m.VM.Template, cd) < 0
 	awaitsVMIWatch := m.VM.HasVMI && m.VMI == nil // that VMI may have the image
-	isNoLongerBlank := p.Blank && !m.isUnused() && !awaitsVMIWatch
+	isNoLongerBlank := p.isForBlankDisks() && !m.hasUntouchedDisks() && !awaitsVMIWatch
 	return hasOtherDisk || hasLeftBootOrder || isNoLongerBlank
 }
 

@@ -44,7 +44,9 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	if bootsOneTimeImage {
 		patch.storeCD(m) // the replaced record may have been the evidence that the image is spent
 		endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
-		return patch, endsInstallation || installation.IsCDDisabled
+		// A one-time boot can have a blank disk first. It runs on its VMI's disks, even if the VM has others by now.
+		isSelectedBoot := installation.Target == model.InstallerImage && !known.Continued && !known.HasShownBoot()
+		return patch, endsInstallation || installation.IsCDDisabled && !isSelectedBoot
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
 }
