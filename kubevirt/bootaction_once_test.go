@@ -159,7 +159,6 @@ func TestGuestThatFallsThroughToASpentImageIsRestarted(t *testing.T) {
 			require.NoError(t, err)
 			next := f.waitForNextGuest(t, installed.VMI.UID)
 			require.False(t, triesVirtualCD(&next.VMI.Hardware))
-			require.False(t, next.ShouldFollowLog())
 		})
 	}
 }

@@ -329,3 +329,36 @@ func TestVMWithoutStorageKeepsBootingAnInsertedISOUntilItGetsADisk(t *testing.T)
 	f.patchVMJSON(t, "node-0", `[{"op":"add","path":"/spec/template/spec/volumes/-","value":{"name":"data","persistentVolumeClaim":{"claimName":"node-1-root"}}}]`)
 	f.waitForNode0(t, hasCDLeftBootOrder)
 }
+
+// hideFailedSearch makes the log look like that of a real OVMF, which prints nothing if its search of all drives finds a loader.
+var hideFailedSearch = hideLogLines(func(line string) bool { return strings.Contains(line, "No bootable") })
+
+func TestISOThatOVMFFindsWithoutABootOrderIsCutOffAndEjected(t *testing.T) {
+	t.Parallel()
+	for name, release := range kubeVirtReleases {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			f := startBootFixture(t, sim.Options{KubeVirt: release}, hideFailedSearch)
+			f.setDiskContent(t, "labelled")
+			first := f.powerOn(t)
+			require.False(t, triesVirtualCD(&first.VMI.Hardware))
+
+			next := f.waitForNextGuest(t, first.VMI.UID)
+			require.Empty(t, next.VMI.GuestPVC(redfish.MediaCd))
+			require.False(t, next.Medium(redfish.MediaCd).IsInserted())
+			require.False(t, next.ShouldFollowLog())
+		})
+	}
+}
+
+func TestISOThatOVMFFindsDuringASnapshotIsCutOffUntilItCanBeEjected(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{}, hideFailedSearch)
+	f.setDiskContent(t, "labelled")
+	first := f.powerOn(t)
+	f.cluster.setInProgress(t, "node-0", "snapshot", true)
+	require.True(t, f.waitForNextGuest(t, first.VMI.UID).Medium(redfish.MediaCd).IsInserted())
+
+	f.cluster.setInProgress(t, "node-0", "snapshot", false)
+	f.waitForNode0(t, func(m *model.Machine) bool { return !m.Medium(redfish.MediaCd).IsInserted() })
+}

@@ -78,5 +78,8 @@ func (f Firmware) bootMessages(n int, kind DeviceKind) (attempt, success, failur
 		return "Booting from " + seaBIOSEntries[kind] + "...\n", "", seaBIOSFailures[kind] + "\n"
 	}
 	entry := fmt.Sprintf("Boot%04X %s", n, ovmfEntries[kind])
-	return "", "BdsDxe: loading " + entry + "\nBdsDxe: starting " + entry + "\n", "BdsDxe: failed to load " + entry + ": Not Found\n"
+	if kind == NIC {
+		attempt = ">>Start PXE over IPv4.\n"
+	}
+	return attempt, "BdsDxe: loading " + entry + "\nBdsDxe: starting " + entry + "\n", "BdsDxe: failed to load " + entry + ": Not Found\n"
 }

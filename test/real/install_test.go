@@ -79,11 +79,7 @@ func testInstallations(t *testing.T, disabled gates, cases map[string]installati
 			if tc.runStrategy != "" {
 				require.EqualValues(t, tc.runStrategy, v.runStrategy())
 			}
-			if tc.firmware == uefi { // the lab's OVMF starts even an ISO without a bootOrder if nothing else boots
-				v.awaitSpentImage()
-				return
-			}
-			v.requireNoInstallerAfterDiskFailure()
+			v.requireNoInstallerAfterDiskFailure(tc.firmware)
 		})
 	}
 }
@@ -93,7 +89,7 @@ var nothingToBoot = regexp.MustCompile(`No bootable (device|option)`)
 
 // requireNoInstallerAfterDiskFailure has the installed system erase itself and reboot, with the ISO still inserted. Its VMI may
 // be older than the end of the installation, and then has the ISO behind the disk.
-func (v *vm) requireNoInstallerAfterDiskFailure() {
+func (v *vm) requireNoInstallerAfterDiskFailure(firmware string) {
 	v.t.Helper()
 	want := v.bootLog()
 	v.t.Logf("the installed system's VMI has the ISO in its boot order: %t", triesImage(&v.vmi().Spec))
@@ -105,8 +101,10 @@ func (v *vm) requireNoInstallerAfterDiskFailure() {
 		return consoleTail(cursorMove.ReplaceAllString(logs[len(logs)-1], ""))
 	}, nothingToBoot.MatchString)
 	require.False(v.t, triesImage(&v.vmi().Spec))
-	require.True(v.t, slices.ContainsFunc(v.vmi().Spec.Volumes, func(volume kubevirtv1.Volume) bool { return volume.Name == markers.CdDisk }), "the guest has the ISO")
-	require.True(v.t, v.cd().Inserted)
+	// OVMF finds even an ISO without a bootOrder, so the server must have ejected it.
+	keepsISO := firmware == bios
+	require.Equal(v.t, keepsISO, slices.ContainsFunc(v.vmi().Spec.Volumes, func(volume kubevirtv1.Volume) bool { return volume.Name == markers.CdDisk }))
+	require.Equal(v.t, keepsISO, v.cd().Inserted)
 }
 
 // prepare returns a VM that is off, and the parameters of InsertMedia.

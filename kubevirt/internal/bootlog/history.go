@@ -15,6 +15,9 @@ type Boot struct {
 	// Source is Cd, Pxe or Hdd. It is empty while the firmware searches, or shows one of its own programs.
 	Source redfish.BootSource
 	At     time.Time
+	// IsSearching is true if OVMF has failed to boot an entry at that time, and has announced nothing since. After its last
+	// entry it searches all drives for a loader, also those without a bootOrder, and starts what it finds in silence.
+	IsSearching bool
 	// Kernel is true once a kernel has written to the serial port.
 	Kernel bool
 	// AfterAttempt is true if an earlier boot was from a CD or the network.
@@ -63,6 +66,9 @@ var (
 	resetMessages = []string{seaBIOSBanner, "BdsDxe: loading", ovmfLoadFailure, "BdsDxe: No bootable"}
 	// The entry that the firmware has announced last does not boot.
 	failureMessages = []string{"Boot failed", "No more network devices", "No bootable device", "BdsDxe: failed to start"}
+	ovmfFailures    = []string{ovmfLoadFailure, "BdsDxe: failed to start"}
+	// OVMF has another entry to try, or its search has found nothing.
+	ovmfSequels = []string{"BdsDxe: loading", ">>Start ", "BdsDxe: No bootable"}
 	// Linux prints the last of these even with the parameter "quiet".
 	kernelMessages = []string{"Linux version", "EFI stub:", "Probing EDD", "reboot: Restarting system"}
 	// shim resets the machine after it has restored a boot entry or enrolled a key. The latter waits for a person.
@@ -90,6 +96,12 @@ func (h *History) Add(line Line) {
 	}
 	if line.has(resetMessages) {
 		h.finish(line.At)
+	}
+	switch {
+	case line.has(ovmfSequels) && h.current.IsSearching:
+		h.current = Boot{}
+	case line.has(ovmfFailures) && !line.has(ovmfSequels) && h.current.Source == "":
+		h.current = Boot{At: line.At, IsSearching: true}
 	}
 	if source, ok := startedEntry(line.Text); ok {
 		h.start(source, line.At)

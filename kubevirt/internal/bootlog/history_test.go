@@ -130,3 +130,21 @@ func FuzzOnlyASecondStartFollowsAnInstaller(f *testing.F) {
 		}
 	})
 }
+
+func TestSearchOfAllDrivesFollowsAFailureUntilOVMFSaysAnythingElse(t *testing.T) {
+	const failure = `BdsDxe: failed to load Boot0002 "UEFI Misc Device" from PciRoot(0x0)/Pci(0x2,0x6)/Pci(0x0,0x0): Not Found`
+	for next, want := range map[string]bool{
+		"":                       true,
+		"Linux version 6.12":     true,
+		failure:                  true,
+		">>Start PXE over IPv4.": false,
+		"BdsDxe: No bootable option or device was found.":                 false,
+		`BdsDxe: loading Boot0003 "UEFI Misc Device 2" from PciRoot(0x0)`: false,
+	} {
+		var h History
+		at := time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
+		h.Add(Line{At: at, Text: failure})
+		h.Add(Line{At: at.Add(time.Second), Text: next})
+		require.Equal(t, want, h.Current().IsSearching, next)
+	}
+}

@@ -23,6 +23,9 @@ type Installation struct {
 	// IsImageBehindDisk is true if the active VMI falls through to an image that must not run again after its
 	// installation. A VMI keeps its boot order for life, so this can outlast the installation.
 	IsImageBehindDisk bool
+	// CanFindImage is true if the active VMI has UEFI, and an image that nothing selects. OVMF starts even a drive without a
+	// bootOrder if nothing else boots.
+	CanFindImage bool
 	// IsCDDisabled is true if a new VMI has the virtual CD in its boot order only if a client selects it.
 	IsCDDisabled bool
 	// SurvivesReboot is true if a reboot that the log shows does not end the installation.
@@ -72,7 +75,11 @@ func (m *Machine) Installation() Installation {
 	i.Record = m.installerBoot(cd)
 	i.Target = m.installerTarget(i.Record)
 	i.Phase = m.installationPhase(cd, i.Target)
-	i.IsImageBehindDisk = m.isImageBehindDisk(cd)
+	if m.hasUnselectedImage(cd) {
+		h := &m.VMI.Hardware
+		i.IsImageBehindDisk = h.fallsThroughTo(cdDrive(cd))
+		i.CanFindImage = h.EFI && (cd.IsAdopted() || h.Drive(redfish.MediaCd).volume() != "")
+	}
 	return i
 }
 
@@ -91,7 +98,9 @@ func (i Installation) MayRunInstaller(now time.Time) bool {
 
 // MustNotBootImage reports whether the active VMI can still reach an image that has left the boot order. The service
 // follows the log of such a VMI, and replaces it if the firmware starts the image.
-func (i Installation) MustNotBootImage() bool { return i.IsImageBehindDisk && i.IsCDDisabled }
+func (i Installation) MustNotBootImage() bool {
+	return i.IsCDDisabled && (i.IsImageBehindDisk || i.CanFindImage)
+}
 
 func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 	if !m.IsActive() || !r.Describes(m.VMI.UID) {
@@ -123,15 +132,18 @@ func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) Installa
 	}
 }
 
-// isImageBehindDisk requires the image to be the first CD, because the log does not say which drive is which.
-func (m *Machine) isImageBehindDisk(cd *Medium) bool {
+// hasUnselectedImage reports whether the VM is active, and has an image that may start only during its installation.
+func (m *Machine) hasUnselectedImage(cd *Medium) bool {
 	if !cd.IsInserted() || !cd.Once || !m.IsActive() {
 		return false
 	}
-	if b := m.Override(); b.BootsVirtualCD() || b.CDPosition != nil { // a client has selected it
-		return false
-	}
-	sequence := m.VMI.Hardware.firmwareSequence()
+	b := m.Override()
+	return !b.BootsVirtualCD() && b.CDPosition == nil
+}
+
+// fallsThroughTo requires the drive to be the first CD, because the log does not say which drive is which.
+func (h *Hardware) fallsThroughTo(drive string) bool {
+	sequence := h.firmwareSequence()
 	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool { return d.Kind == bootorder.CD && d.CanBoot() })
-	return i > 0 && sequence[i].Name == cdDrive(cd)
+	return i > 0 && sequence[i].Name == drive
 }

@@ -1,6 +1,8 @@
 package plan
 
 import (
+	"time"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -49,6 +51,17 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 		return patch, endsInstallation || installation.IsCDDisabled && !isSelectedBoot
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
+}
+
+// EjectFoundImage returns the patch for a VMI whose firmware searches all drives. It is empty unless that would start an image
+// that must not. No boot order keeps the next VMI from doing the same, so the image must go. The caller sends the patch only
+// together with a restart, and only if the search has just begun.
+func EjectFoundImage(m *model.Machine, now time.Time) Patch {
+	installation := m.Installation()
+	if !m.ShouldFollowLog() || !installation.CanFindImage || !installation.IsCDDisabled {
+		return Patch{}
+	}
+	return SetMedium(m, redfish.MediaCd, m.EjectedMedium(redfish.MediaCd, now), m.CapabilitiesInUse())
 }
 
 // withBoot returns the record with what the boot adds to it.

@@ -47,7 +47,7 @@ func (r resetPlanner) restartRunning(force bool) Plan {
 	}
 }
 
-// RestartInstaller returns the calls that store the patch of [RecordBoot] and replace the VMI, or nil if the VM cannot be
+// RestartInstaller returns the calls that store a patch such as that of [RecordBoot] and replace the VMI, or nil if the VM cannot be
 // halted. No replica acts on a boot that is recorded, so the write that records it also halts the VM and stores its start.
 //
 // Unlike a client's restart, it is not refused for a failed medium: the installer would overwrite the disk.

@@ -32,6 +32,9 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	if !f.isWanted(m) {
 		return nil
 	}
+	if boot.IsSearching {
+		return f.handleSearch(ctx, m, boot)
+	}
 	if patch, _ := plan.RecordBoot(m, boot); patch.IsEmpty() {
 		return nil
 	}

@@ -127,12 +127,13 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 	if installation.Target != model.InstallerImage {
 		return risk.ImageBoot{}
 	}
+	hasBootedDiskInstead := installation.IsImageBehindDisk && installation.IsCDDisabled
 	switch {
 	case installation.Image() == record.ImagePassedOver:
 		return risk.ImageBoot{State: risk.ImagePassedOver, Message: passedOverMessage(m)}
 	case installation.Image() == record.ImageStarted:
 		return risk.ImageBoot{State: risk.ImageStarted}
-	case caps != nil && m.CanReadLog(*caps) && !installation.MustNotBootImage(): // the disk has booted instead
+	case caps != nil && m.CanReadLog(*caps) && !hasBootedDiskInstead:
 		return risk.ImageBoot{State: risk.ImagePending}
 	default:
 		return risk.ImageBoot{}
