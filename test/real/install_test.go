@@ -93,6 +93,11 @@ func (v *vm) requireNoInstallerAfterDiskFailure(firmware string) {
 	v.t.Helper()
 	want := v.bootLog()
 	v.t.Logf("the installed system's VMI has the ISO in its boot order: %t", triesImage(&v.vmi().Spec))
+	v.awaitSpentImage()
+	if firmware == bios { // the server has SeaBIOS write to the serial console only during an installation
+		kubectl(v.t, "-n", v.namespace, "patch", "vm", v.name, "--type=merge",
+			"-p", `{"spec":{"template":{"spec":{"domain":{"firmware":{"bootloader":{"bios":{"useSerial":true}}}}}}}}`)
+	}
 	v.openSerial().send("dd if=/dev/zero of=/dev/vda bs=1M count=64 conv=fsync && reboot -f\r")
 
 	await(v.t, "the firmware to give up", func() string {
