@@ -10,11 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The agent runs from memory, and Ironic finds its node by the MAC address.
+// The agent runs from memory and ignores the power button. Ironic finds its node by the MAC address.
 const ironicVMPatch = `
 spec:
   template:
     spec:
+      terminationGracePeriodSeconds: 5
       domain:
         memory: {guest: 1Gi}
         devices: {interfaces: [{name: pod, masquerade: {}, macAddress: "02:00:00:1c:00:01"}]}
@@ -29,7 +30,7 @@ func testIronic(t *testing.T, disabled gates) {
 	startIronic(t)
 	t.Run("member", func(t *testing.T) {
 		t.Parallel()
-		create(t, c.namespace, singleMemberManifest)
+		create(t, c.namespace, singleMemberManifest+"  terminationGracePeriodSeconds: 5\n")
 		awaitControlPlane := func(condition string) {
 			kubectl(t, "-n", c.namespace, "wait", "vcp/single", "--for", condition, "--timeout", timeout.String())
 		}
@@ -79,8 +80,8 @@ func (n ironicNode) testLifecycle(awaitHealthy func()) {
 // restartSpare ends the pod of a waiting agent, as a drain does. The next VMI falls through its empty disk to the ISO.
 func (n ironicNode) restartSpare() {
 	before := len(n.guestLogs())
-	// The agent ignores the power button.
-	kubectl(n.t, "-n", n.namespace, "delete", "pod", "-l", "kubevirt.io/created-by="+string(n.vmi().UID), "--grace-period=1", "--wait=false")
+	// KubeVirt 1.9 can stall for minutes if the pod is killed before its guest, so the pod gets its whole grace period.
+	kubectl(n.t, "-n", n.namespace, "delete", "pod", "-l", "kubevirt.io/created-by="+string(n.vmi().UID), "--wait=false")
 	await(n.t, "the agent's next boot", n.guestLogs, func(logs [][]string) bool {
 		return len(logs) > before && slices.Contains(logs[before], "boot agent")
 	})
