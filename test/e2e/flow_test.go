@@ -26,8 +26,8 @@ type flow struct {
 
 // flows run on the simulator, with feature gates on and off, and on the lab. By default, a VM has only a blank disk.
 var flows = map[string]flow{
-	"agent ISO: insert, once, on; boots the CD, installs, reboots; boots the disk, never the ISO again": {uefiVM(), runAgentInstall},
-	"agent ISO with BIOS": {vmSpec{mutate: withoutCD}, runAgentInstall},
+	"agent ISO: insert, once, on; boots the CD, installs, reboots; boots the disk, never the ISO again": {uefiVM().withMACAddress(), runAgentInstall},
+	"agent ISO with BIOS": {vmSpec{mutate: withoutCD}.withMACAddress(), runAgentInstall},
 	"agent ISO again over the installed disk of a running VM":                                          {uefiVM(), runAgentReinstall},
 	"Ironic: off, eject, insert, mode, Cd once, on; powers itself off; eject, Hdd continuous, on":      {vmWithRunStrategy(virtv1.RunStrategyRerunOnFailure), runIronicDeploy},
 	"Ironic, with run strategy Manual":                                                                 {vmWithRunStrategy(virtv1.RunStrategyManual), runIronicDeploy},
@@ -267,6 +267,16 @@ func uefiVM() vmSpec {
 		withoutCD(vm)
 		vm.Spec.Template.Spec.Domain.Firmware = &virtv1.Firmware{Bootloader: &virtv1.Bootloader{EFI: &virtv1.EFI{SecureBoot: new(bool)}}}
 	}}
+}
+
+// withMACAddress avoids the warning of a changing address, which outlasts the installer if the server cannot read the log.
+func (m vmSpec) withMACAddress() vmSpec {
+	mutate := m.mutate
+	m.mutate = func(vm *virtv1.VirtualMachine) {
+		mutate(vm)
+		vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:01"
+	}
+	return m
 }
 
 // withoutCD removes the CD that withInstaller added.
