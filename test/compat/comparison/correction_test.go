@@ -3,6 +3,7 @@ package comparison
 import (
 	"testing"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -15,10 +16,18 @@ var corrections = []correction{ignoreFallbackToCD}
 // ignoreFallbackToCD leaves out the virtual CD behind the disks. The baseline always has it there, where its ISO overwrites
 // a disk that fails to boot. A CD that a client has selected or moved must still be in the same place.
 func ignoreFallbackToCD(_ setup, s *state) {
-	last := len(s.NextBoot) - 1
-	if last > 0 && s.NextBoot[last] == markers.CdDisk && !s.Boot.selectsCD() {
-		s.NextBoot = s.NextBoot[:last]
+	if hasFallbackToCD(s.NextBoot, s.Boot) {
+		s.NextBoot = s.NextBoot[:len(s.NextBoot)-1]
 	}
+	if s.fallsBackToCD && s.BootedFrom == markers.CdDisk {
+		s.BootedFrom = guest.NothingBooted
+	}
+	s.fallsBackToCD = false
+}
+
+func hasFallbackToCD(order []string, override bootSettings) bool {
+	last := len(order) - 1
+	return last > 0 && order[last] == markers.CdDisk && !override.selectsCD()
 }
 
 // comparableState waits until the VM is at rest, and leaves out what may differ.
