@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"log/slog"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -199,6 +200,9 @@ func (b *Backend) Machine(principal auth.Principal, id redfish.SystemID) (redfis
 
 func (b *Backend) findSystem(principal auth.Principal, id redfish.SystemID) (*system, error) {
 	f := b.store.Find(principal, string(id), b.Convention)
+	if f.Contested != nil {
+		return nil, plan.Conflict("Several VMs have this name. Use the ID of the one that you mean: " + strings.Join(f.Contested, " or ") + ".")
+	}
 	if f.Machine == nil {
 		return nil, b.notFoundError(principal)
 	}

@@ -91,6 +91,41 @@ func TestDeniedPermissionAffectsOneNamespaceForOneMinute(t *testing.T) {
 	require.Contains(t, s.takeWrites(), "PUT virtualmachines", "the stop subresource is tried again")
 }
 
+func TestCreatingAVMNeverMovesABareID(t *testing.T) {
+	t.Parallel()
+	for _, convention := range []Convention{Legacy, Enhanced} {
+		t.Run(string(convention), func(t *testing.T) {
+			b := newInMemoryBackend(t, &volumeRecorder{}, modeltest.Machine(model.Halted, "ended"))
+			b.Convention = convention
+			b.store.Expose(auth.NewExposure([]auth.Chassis{{Name: "red", Namespace: "red"}, {Name: "cp1", Namespace: "cp1"}}))
+			b.store.SetSynced("red", true)
+			b.store.SetSynced("cp1", true)
+			newer := modeltest.VM("red", "node-0", 99)
+			newer.Created = modeltest.Noon
+			b.store.SetVM(newer.Key, newer)
+			both := modeltest.Principal("red", "cp1")
+
+			_, err := b.Machine(both, "node-0")
+			require.ErrorIs(t, err, redfish.ErrConflict)
+			require.ErrorContains(t, err, "red.node-0")
+			require.ErrorContains(t, err, "cp1.node-0")
+			listing, err := b.Machines(both)
+			require.NoError(t, err)
+			require.Equal(t, []redfish.SystemID{"cp1.node-0", "red.node-0"}, listing.IDs)
+			for _, id := range listing.IDs {
+				m, err := b.Machine(both, id)
+				require.NoError(t, err)
+				require.Equal(t, id, m.ID())
+			}
+			for _, chassis := range []auth.ChassisName{"red", "cp1"} {
+				m, err := b.Machine(modeltest.Principal(chassis), "node-0")
+				require.NoError(t, err, "a VM that the caller cannot see changes nothing")
+				require.Equal(t, string(chassis), m.Describe().KubeVirt.Namespace)
+			}
+		})
+	}
+}
+
 func TestAmbiguousLegacyIDsAreReported(t *testing.T) {
 	t.Parallel()
 	s := startCluster(t)

@@ -59,7 +59,7 @@ func (b *Backend) lifeCycleInput(ctx context.Context, m *model.Machine) plan.Inp
 		Allowed:       b.client.PowerPermissions(m.Namespace),
 		TaskID:        b.NewID(),
 		TemplatePatch: func() plan.Patch { return b.templatePatch(ctx, m) },
-		Legacy:        plan.LegacyInput{TakeOverAfter: b.TakeOverAfter, Unverified: b.media.Settings().Unverified},
+		Legacy:        plan.LegacyInput{TakeOverAfter: b.TakeOverAfter, SkipsVerification: b.media.Settings().SkipsVerification},
 	}
 	if blocker := b.media.CheckCanImport(m.Namespace); blocker != nil {
 		in.Legacy.ImportBlocker = blocker.Error()

@@ -185,6 +185,7 @@ func TestDistantSourceGivesTheResultsOfAPromptOne(t *testing.T) {
 func TestImporterGetsNoLoginWhileARedirectMayBeUnseen(t *testing.T) {
 	t.Parallel()
 	mirror := startMirror(t)
+	mirror.HandleFunc("/cut", func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
 	redirected := startRedirector(t, mirror) + "/large.iso"
 	const refused = "^refused: [^;]*redirects[^;]*$"
 	for name, tc := range map[string]struct {
@@ -194,7 +195,9 @@ func TestImporterGetsNoLoginWhileARedirectMayBeUnseen(t *testing.T) {
 		"only the redirect comes in time": {image: redirected, delay: 5 * time.Second, want: mirror.URL + "/large.iso, login false$"},
 		"nothing comes in time":           {image: redirected, delay: time.Hour, want: refused},
 		"a gateway times out":             {image: mirror.URL + "/504", want: refused},
-		"the connection is refused":       {image: "http://127.0.0.1:1/a.iso", want: "^accepted.*login true$"},
+		"the connection is refused":       {image: "http://127.0.0.1:1/a.iso", want: refused},
+		"the connection is cut":           {image: mirror.URL + "/cut", want: refused},
+		"refused, with its own network":   {image: "http://127.0.0.1:1/a.iso", network: "provisioning", want: "^accepted.*login true$"},
 		"on the importer's own network":   {image: mirror.URL + "/large.iso", delay: time.Hour, network: "provisioning", want: "^accepted.*login true$"},
 		"reached despite that network":    {image: mirror.URL + "/504", network: "provisioning", want: refused},
 	} {

@@ -108,7 +108,7 @@ func TestCertificateIsRefusedOnlyIfTheImporterIsCertainToRejectIt(t *testing.T) 
 			}
 			require.ErrorIs(t, err, redfish.ErrInvalid)
 			require.ErrorContains(t, err, tc.reason)
-			require.ErrorContains(t, err, "datavolume.allow_insecure_tls")
+			require.ErrorContains(t, err, "datavolume.insecure_hosts")
 			require.NotContains(t, err.Error(), "s3cret")
 			err = b.node0(t).Configure(t.Context(), httpBoot(image))
 			require.ErrorIs(t, err, redfish.ErrBootURI)

@@ -40,7 +40,8 @@ type Backend interface {
 
 // Inventory finds the VMs that a caller may see. Its methods read from a cache, so they make no API call and do not block.
 type Inventory interface {
-	// Machine returns ErrNotFound if id is absent or hidden. It accepts aliases; Machine.ID is canonical.
+	// Machine returns ErrNotFound if id is absent or hidden, and ErrConflict if it is a bare name that may mean several VMs.
+	// It accepts aliases; Machine.ID is canonical.
 	Machine(principal auth.Principal, id SystemID) (Machine, error)
 	// Machines lists the visible VMs. It returns the same *Listing until something changes.
 	Machines(principal auth.Principal) (*Listing, error)

@@ -1,12 +1,14 @@
 package redfish
 
 import (
+	"cmp"
 	"errors"
-	"net/url"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 )
 
-// redactable is implemented by resources that have an image URL, whose query is often a credential. Only those who may
-// insert media see it; they compare the whole URL with their own.
+// redactable is implemented by resources that have an image URL, whose path or query is often a credential. Only
+// those who may insert media see it; they compare the whole URL with their own.
 type redactable interface {
 	// redact returns the resource without the URL's secrets, or nil if it has none.
 	redact() resource
@@ -37,21 +39,12 @@ func (s computerSystem) redact() resource {
 	return s
 }
 
-// withoutSecrets returns an image URL without its query, fragment and user. Requests can set only the first, but the
-// URL may also come from the legacy implementation or from an edit of the VM.
+// withoutSecrets returns the scheme and host of an image URL. An upload keeps its name, which gives no access to it.
 func withoutSecrets(image string) string {
-	if image == "" {
-		return ""
-	}
-	u, err := url.Parse(image)
-	switch {
-	case err != nil:
-		return redacted
-	case u.RawQuery == "" && u.Fragment == "" && u.User == nil:
+	if image == "" || bootimage.IsUpload(image) {
 		return image
 	}
-	u.RawQuery, u.Fragment, u.User = "", "", nil
-	return u.String()
+	return cmp.Or(serverOf(image), redacted) // the legacy implementation or an edit of the VM may have stored any text
 }
 
 // authorizeMedia returns ErrDenied if the caller may not insert media into the request's VM.

@@ -14,12 +14,14 @@ import (
 // The legacy implementation and an edit of the VM can store URLs that InsertMedia rejects.
 func TestReadOnlyUserSeesNoSecretOfAnImageURL(t *testing.T) {
 	for image, want := range map[string]string{
-		"https://img.example.test/a%20b.iso":          "https://img.example.test/a%20b.iso",
-		"https://img.example.test/a.iso?key=s3cret":   "https://img.example.test/a.iso",
-		"https://img.example.test?key=/s3cret":        "https://img.example.test",
-		"https://img.example.test/a.iso#s3cret":       "https://img.example.test/a.iso",
-		"https://me:s3cret@img.example.test/a.iso":    "https://img.example.test/a.iso",
-		"https://img.example.test/%zz.iso?key=s3cret": "(not shown)",
+		"https://img.example.test:6183/s3cret.iso":       "https://img.example.test:6183",
+		"https://img.example.test/byapikey/s3cret/a.iso": "https://img.example.test",
+		"https://img.example.test/a.iso?key=s3cret":      "https://img.example.test",
+		"img.example.test/s3cret.iso":                    "(not shown)",
+		"https://img.example.test?key=/s3cret":           "https://img.example.test",
+		"https://img.example.test/a.iso#s3cret":          "(not shown)",
+		"https://me:s3cret@img.example.test/a.iso":       "(not shown)",
+		"https://img.example.test/%zz.iso?key=s3cret":    "(not shown)",
 	} {
 		t.Run(image, func(t *testing.T) {
 			b := newBackend()
@@ -51,9 +53,8 @@ type unreviewedMachine struct{ redfish.Machine }
 
 func (unreviewedMachine) AuthorizeMedia(context.Context) error { return redfish.ErrUnavailable }
 
-func TestOnlyAURLWithAQueryNeedsAnAccessReview(t *testing.T) {
-	const plain = "https://img.example.test/a.iso"
-	for image, status := range map[string]int{plain: http.StatusOK, plain + "?key=s3cret": http.StatusServiceUnavailable} {
+func TestOnlyAnImageURLNeedsAnAccessReview(t *testing.T) {
+	for image, status := range map[string]int{"": http.StatusOK, "https://img.example.test/a.iso": http.StatusServiceUnavailable} {
 		b := newBackend()
 		b.machines[0].Boot.HTTPURI = image
 		opts := options(b)

@@ -35,7 +35,7 @@ func TestSelectedMembersAreRedactedForEachCaller(t *testing.T) {
 	s := redfish.New(options(b))
 	for range 2 {
 		require.Contains(t, getQuery(s, "admin", systems, query).Body.String(), `a.iso?key=s3cret"`)
-		require.Contains(t, getQuery(s, "reader", systems, query).Body.String(), `a.iso"`)
+		require.Contains(t, getQuery(s, "reader", systems, query).Body.String(), `"https://img.example.test"`)
 		require.NotContains(t, getQuery(s, "reader", systems, query).Body.String(), "s3cret")
 	}
 }

@@ -454,7 +454,10 @@ func (p *mediaPatch) changesVerify() bool { return p.verify != nil && *p.verify 
 // applyVerify sets the device's default for later insertions.
 func (p *mediaPatch) applyVerify(req *request, m Machine) error {
 	emptied := p.ejects() && p.current.Image != "" // current.Verify described the ejected image
-	if p.verify == nil || !p.changesVerify() && !emptied {
+	// An empty device may show only the configuration's default, which does not hold for every image. So the same value is
+	// a change too, unless the client has merely written the whole resource back.
+	setsDefault := !p.current.Inserted && p.image == nil && p.inserted == nil
+	if p.verify == nil || !p.changesVerify() && !emptied && !setsDefault {
 		return nil
 	}
 	err := m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)

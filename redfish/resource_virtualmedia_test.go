@@ -107,6 +107,8 @@ func TestMediaPatches(t *testing.T) {
 		"unchanged":                 {"media", fullCD, `{"Inserted":true,"WriteProtected":true}`, nil},
 		"unchanged login":           {"media", fullCD, `{"UserName":"reader","Password":null}`, nil},
 		"disable verification":      {"node-0", emptyCD, `{"VerifyCertificate":false}`, []string{"verify Cd false"}},
+		"demand verification":       {"node-0", emptyCD, `{"VerifyCertificate":true}`, []string{"verify Cd true"}},
+		"empty device written back": {"node-0", emptyCD, `{"Image":null,"Inserted":false,"VerifyCertificate":true}`, []string{"eject Cd"}},
 		"unchanged verification":    {"media", fullCD, `{"VerifyCertificate":true}`, nil},
 		"unchanged empty login":     {"node-0", emptyCD, `{"UserName":"","Password":""}`, nil},
 	}

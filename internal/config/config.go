@@ -168,8 +168,10 @@ type DataVolume struct {
 	StorageClass string `yaml:"storage_class"`
 	// StorageSize is the quantity used when the image size is unknown.
 	StorageSize string `yaml:"storage_size"`
-	// AllowInsecureTLS skips verification of the image server's certificate.
+	// AllowInsecureTLS skips verification of every image server's certificate.
 	AllowInsecureTLS bool `yaml:"allow_insecure_tls"`
+	// InsecureHosts lists the image servers whose certificates are not verified, as names, wildcards, addresses or CIDRs.
+	InsecureHosts []string `yaml:"insecure_hosts"`
 	// CertConfigMap names a ConfigMap in the VM's namespace with the image server's CA bundle.
 	CertConfigMap      string   `yaml:"cert_config_map"`
 	VMUpdateTimeout    Duration `yaml:"vm_update_timeout"`

@@ -103,7 +103,7 @@ func TestEveryKeyInQuotes(t *testing.T) {
 			ServiceName: "cdi-uploadproxy", Namespaces: []string{"openshift-cnv", "cdi"}, Port: 443, Timeout: 30,
 		}},
 		DataVolume: DataVolume{
-			StorageClass: "fast", StorageSize: "20Gi", AllowInsecureTLS: true, CertConfigMap: "ca-bundle",
+			StorageClass: "fast", StorageSize: "20Gi", AllowInsecureTLS: true, InsecureHosts: []string{"10.2.0.0/16"}, CertConfigMap: "ca-bundle",
 			VMUpdateTimeout: Duration(2 * time.Minute), ISODownloadTimeout: Duration(90 * time.Minute),
 			HelperImage: "registry.example.test/ubi-minimal:latest", ImporterImage: "registry.example.test/kubevirt-redfish:v1",
 			AccessMode: "ReadWriteMany", VolumeMode: "Block", ImporterNetwork: "default/images", MinSize: "2Gi", MaxSize: "8Gi", MaxImports: 4, ShareImports: true,

@@ -1,9 +1,12 @@
 package config
 
 import (
+	"fmt"
 	"net/netip"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
@@ -35,6 +38,19 @@ func (v *DataVolume) maxSize() (int64, error) {
 // ImagePolicy returns the allowed image sources. c must be valid.
 func (c *Config) ImagePolicy() imagesource.Policy {
 	return c.DataVolume.Sources.policy("datavolume.sources")
+}
+
+// validateHostList rejects the entries of an [imagesource.HostList] that could match no URL, such as one with a port.
+func validateHostList(p *Problems, path string, entries []string) {
+	for i, entry := range entries {
+		_, isNetwork := imagesource.ParseNetwork(entry)
+		name := strings.TrimSuffix(strings.TrimPrefix(strings.ToLower(entry), "*."), ".")
+		// Digits and dots alone are a mistyped address.
+		isName := len(validation.IsDNS1123Subdomain(name)) == 0 && strings.Trim(name, "0123456789.") != ""
+		if !isNetwork && !isName {
+			p.add(fmt.Sprintf("%s[%d]", path, i), "must be a name, *.name, an address or a network like 10.0.0.0/8, without scheme and port, not %q", entry)
+		}
+	}
 }
 
 // EventPolicy returns the allowed event destinations. c must be valid.

@@ -205,6 +205,7 @@ func (v *DataVolume) validate(p *Problems) {
 		p.add("datavolume.max_imports", "must not be negative")
 	}
 	v.Sources.validate(p, "datavolume.sources")
+	validateHostList(p, "datavolume.insecure_hosts", v.InsecureHosts)
 	if v.VMUpdateTimeout <= 0 {
 		p.add("datavolume.vm_update_timeout", "must be positive")
 	}

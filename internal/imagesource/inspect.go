@@ -20,10 +20,10 @@ type Inspection struct {
 	Found
 	// Foreign is the first URL among the redirects that must not get the login, or "".
 	Foreign string
-	// Pending is true if the source was too slow or too busy to show where its redirects end.
+	// Pending is true if the source has not shown where its redirects end, because it was unreachable, slow or busy.
 	Pending bool
-	// Connected is true if the source, or a proxy, has accepted a connection.
-	Connected bool
+	// Slow is true if the source, or a proxy, has accepted a connection, but was too slow or too busy to respond.
+	Slow bool
 	// ISO is set only by [Prober.InspectISO].
 	ISO iso.Image
 
@@ -73,7 +73,7 @@ func (p *Prober) inspect(ctx context.Context, s Source, length int) (seen Inspec
 	var connected atomic.Bool // a dial may outlive its request
 	trace := &httptrace.ClientTrace{ConnectDone: func(_, _ string, err error) { connected.CompareAndSwap(false, err == nil) }}
 	err = seen.read(httptrace.WithClientTrace(ctx, trace), client, s, length)
-	seen.Connected = connected.Load()
+	seen.Slow = seen.Slow && connected.Load()
 	return seen, err
 }
 
@@ -84,10 +84,12 @@ func (seen *Inspection) read(ctx context.Context, client *http.Client, s Source,
 	}
 	if err != nil {
 		err = scrubError(err)
-		seen.Pending = errors.Is(err, ErrTimeout)
+		seen.Pending = true
+		seen.Slow = errors.Is(err, ErrTimeout)
 		return err
 	}
 	seen.Pending = response.isBusy()
+	seen.Slow = response.isBusy()
 	if err := response.check(s); err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package imagesource
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -53,7 +54,7 @@ func open(ctx context.Context, client *http.Client, s Source) (*Image, error) {
 	}
 	if err == nil {
 		prefix, _ := image.reader.Peek(sniffLength) // the next Read reports any error
-		err = checkRaw(prefix)
+		err = cmp.Or(checkNotText(response.Header, prefix), checkRaw(prefix))
 	}
 	if err != nil {
 		_ = response.Body.Close()
@@ -91,9 +92,6 @@ var formats = map[string]string{
 
 // checkRaw rejects content that cannot be written to a volume unchanged.
 func checkRaw(prefix []byte) error {
-	if isHTML(prefix) {
-		return unusable("The source returned a web page instead of an image.")
-	}
 	if format := detectFormat(prefix); format != "" {
 		return unusable("The image is %s. Without certificate verification, only raw images such as ISOs can be imported.", format)
 	}

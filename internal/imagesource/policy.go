@@ -117,16 +117,7 @@ func (p *Policy) checkAddress(host string, address netip.Addr) error {
 // needsAddress reports whether only Networks can allow host, so that it must resolve.
 func (p *Policy) needsAddress(host string) bool { return len(p.Networks) > 0 && !p.isListed(host) }
 
-func (p *Policy) isListed(host string) bool {
-	name := canonical(host)
-	return slices.ContainsFunc(p.Hosts, func(pattern string) bool {
-		pattern = canonical(pattern)
-		if suffix, ok := strings.CutPrefix(pattern, "*"); ok {
-			return strings.HasSuffix(name, suffix) && name != suffix
-		}
-		return name == pattern
-	})
-}
+func (p *Policy) isListed(host string) bool { return hasName(p.Hosts, host) }
 
 func (p *Policy) restrictedError(host, fix string) error {
 	const reason = "%s is not allowed: it has a loopback, link-local or other restricted address."

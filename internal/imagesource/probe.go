@@ -1,7 +1,6 @@
 package imagesource
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"crypto/tls"
@@ -147,10 +146,7 @@ func (r probeResponse) check(s Source) error {
 	if err := checkStatus(r.status); err != nil {
 		return err
 	}
-	if isHTML(r.prefix) {
-		return unusable("The source returned a web page instead of an image.")
-	}
-	return nil
+	return checkNotText(r.header, r.prefix)
 }
 
 // size returns that of the whole image, or 0 if the response does not tell.
@@ -287,11 +283,6 @@ func parseTotalSize(contentRange string) int64 {
 		return 0
 	}
 	return size
-}
-
-func isHTML(prefix []byte) bool {
-	text := bytes.ToLower(bytes.TrimLeft(bytes.TrimPrefix(prefix, []byte("\ufeff")), " \t\r\n"))
-	return bytes.HasPrefix(text, []byte("<!doctype html")) || bytes.HasPrefix(text, []byte("<html"))
 }
 
 // isCompressed reports whether the importer will unpack the image, so that its final size is unknown.

@@ -52,7 +52,7 @@ func Inspect(r io.ReaderAt, size int64) (Image, error) {
 		return Image{}, err
 	}
 	head = head[:n]
-	if isSimulated(head) {
+	if IsSimulated(head) {
 		return Image{}, nil
 	}
 	if !hasVolumeDescriptor(head) {
@@ -93,8 +93,8 @@ func (i Image) Check(f Firmware) error {
 	}
 }
 
-// isSimulated reports whether the image has the line from which a guest of the simulator learns what it boots.
-func isSimulated(head []byte) bool {
+// IsSimulated reports whether the image has the line from which a guest of the simulator learns what it boots.
+func IsSimulated(head []byte) bool {
 	const searched = 1024
 	return bytes.Contains(head[:min(len(head), searched)], []byte("GUEST-CONTENT "))
 }

@@ -28,8 +28,8 @@ const (
 	UseUEFI           ID = "UseUEFI"
 )
 
-const skipVerification = " To import without verification, set datavolume.allow_insecure_tls in the service's configuration, " +
-	"or VerifyCertificate to false, which takes precedence."
+const skipVerification = " To import without verification, add the source's host to datavolume.insecure_hosts in the service's configuration, " +
+	"or set VerifyCertificate to false, which takes precedence and is required with a login."
 
 var texts = map[ID]string{
 	SetImageLogin:     "Set UserName and Password.",

@@ -23,7 +23,7 @@ import (
 	testiso "github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
-var content = strings.Repeat("an image ", 100<<10)
+var content = strings.Repeat("an image\x00", 100<<10)
 
 // startSource starts an image server with an untrusted certificate.
 func startSource(t *testing.T) *httptest.Server {
@@ -46,10 +46,10 @@ func startSource(t *testing.T) *httptest.Server {
 	})
 	mux.HandleFunc("/short.iso", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Length", "4096")
-		_, _ = io.WriteString(w, strings.Repeat("x", 1024))
+		_, _ = io.WriteString(w, content[:1024])
 	})
 	mux.HandleFunc("/hangs.iso", func(w http.ResponseWriter, r *http.Request) {
-		_, _ = io.WriteString(w, strings.Repeat("x", 1024))
+		_, _ = io.WriteString(w, content[:1024])
 		w.(http.Flusher).Flush()
 		<-r.Context().Done()
 	})

@@ -55,7 +55,7 @@ stringData:
           [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
 
           # On a new disk, as after `replace`, the cluster may exist. Ask only once: after an interrupted attempt, the answer
-          # could come from this member itself.
+          # could come from this member itself. curl cannot verify a cluster whose CA it does not have yet, and sends no secret.
           answers() { curl -sk --max-time 5 --retry 2 --retry-all-errors -o /dev/null "https://$1/livez"; }
           if [ ! -s /etc/kubeadm-command ]; then
             if answers 192.0.2.10:6443 || answers 192.0.2.21:6443 || answers 192.0.2.22:6443; then
@@ -108,7 +108,7 @@ stringData:
           # kubeadm's checks would refuse the files of an interrupted attempt.
           [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
 
-          # etcd takes one new member at a time, so wait for the previous one.
+          # etcd takes one new member at a time, so wait for the previous one. curl has no CA for it yet, and sends no secret.
           until curl -fsk --max-time 10 -o /dev/null https://192.0.2.20:6443/readyz; do sleep 10; done
           kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification \
             --token $token --certificate-key $key $resume
@@ -147,7 +147,7 @@ stringData:
           # kubeadm's checks would refuse the files of an interrupted attempt.
           [ ! -e /etc/kubernetes/pki/ca.crt ] || resume=--ignore-preflight-errors=all
 
-          # etcd takes one new member at a time, so wait for the previous one.
+          # etcd takes one new member at a time, so wait for the previous one. curl has no CA for it yet, and sends no secret.
           until curl -fsk --max-time 10 -o /dev/null https://192.0.2.21:6443/readyz; do sleep 10; done
           kubeadm join 192.0.2.10:6443 --control-plane --discovery-token-unsafe-skip-ca-verification \
             --token $token --certificate-key $key $resume

@@ -110,9 +110,9 @@ config:
   datavolume:
     iso_download_timeout: 30m
 
-## [insecure-iso] Downloads ISOs without verifying the certificate of their web server.
-## OpenShift's IPI and ZTP installers need this, because they serve their ISOs with a self-signed certificate.
-    allow_insecure_tls: true
+## [insecure-iso] The hosts or networks from which ISOs are downloaded without verifying the web server's certificate.
+## Enter only Ironic's address. In OpenShift, Ironic serves its ISOs with a certificate that no known CA has signed.
+#     insecure_hosts: [192.0.2.0/24]
 
 ## [iso-ca] A ConfigMap with the CA of your ISO server. It must exist in each namespace with VMs.
 #     cert_config_map: iso-ca

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -24,6 +25,7 @@ func TestIronic(t *testing.T) {
 	t.Run("secure boot with persistent variables", i.testPersistentSecureBoot)
 	t.Run("secure boot that the variables lack", i.testUnavailableSecureBoot)
 	t.Run("self-signed image server", i.testSelfSignedImage)
+	t.Run("self-signed image server with the guide's exception", i.testImageServerException)
 	t.Run("failed import", i.testFailedImport)
 	t.Run("indicator", i.testIndicator)
 	t.Run("BIOS registry", i.testBIOSRegistry)
@@ -150,8 +152,8 @@ func (i *ironic) testUnavailableSecureBoot(t *testing.T) {
 
 // Ironic reads no task, so only a refused request can tell it why the image will not boot.
 func (i *ironic) testSelfSignedImage(t *testing.T) {
-	n := i.enroll(t, newMachine(t))
-	server := harness.NewServer(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	n := i.enroll(t, newMachine(t).withImageSettings(t, examplevalues.Read(t)))
+	server := harness.NewServer(t, harness.GuestImage("live"))
 	server.StartTLS()
 	n.provision(t, "provide", "available")
 	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
@@ -159,8 +161,19 @@ func (i *ironic) testSelfSignedImage(t *testing.T) {
 	harness.Eventually(t, func() bool { return n.waitIdle(t).at("provision_state") != "deploying" })
 	state := n.waitIdle(t)
 	require.Equal(t, "deploy failed", state.at("provision_state"))
-	require.Contains(t, state.at("last_error"), "datavolume.allow_insecure_tls")
+	require.Contains(t, state.at("last_error"), "datavolume.insecure_hosts")
 	require.Empty(t, n.boots(t))
+}
+
+func (i *ironic) testImageServerException(t *testing.T) {
+	values := examplevalues.Read(t).On(t, "insecure-iso").WithIronicAt(t, "127.0.0.0/8")
+	n := i.enroll(t, newMachine(t).withImageSettings(t, values))
+	server := harness.NewServer(t, harness.GuestImage("live"))
+	server.StartTLS()
+	n.provision(t, "provide", "available")
+	n.set(t, "/instance_info", object{"boot_iso": server.URL + "/boot.iso"})
+	n.provision(t, "active", "active")
+	n.waitBoots(t, "cd")
 }
 
 // Ironic does not insert the image again, but it repeats the power-on of a node that should be on.

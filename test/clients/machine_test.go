@@ -2,6 +2,7 @@ package clients
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"regexp"
 	"strings"
@@ -20,6 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -103,6 +105,20 @@ func (m *machine) serve(t testing.TB, apiURL string, env ...string) replica {
 	api := m.cluster.RESTConfig()
 	api.Host = apiURL
 	return serveCluster(t, harness.Product(t), harness.KubeconfigFile(t, api), env...)
+}
+
+// withImageSettings replaces the server with one that has the section datavolume of the chart's values.
+func (m *machine) withImageSettings(t *testing.T, file examplevalues.File) *machine {
+	t.Helper()
+	var values struct{ Config struct{ DataVolume object } }
+	require.NoError(t, yaml.Unmarshal([]byte(file), &values))
+	var config object
+	require.NoError(t, yaml.Unmarshal([]byte(readFile(t, "testdata/config.yaml")), &config))
+	maps.Copy(config["datavolume"].(object), values.Config.DataVolume)
+	m.Terminate(t)
+	m.replica = asAdministrator(harness.Product(t).Serve(t, nil, "--namespace", namespace,
+		"--config", harness.File(t, toJSON(t, config)), "--kubeconfig", harness.KubeconfigFile(t, m.cluster.RESTConfig())))
+	return m
 }
 
 func serveCluster(t testing.TB, program harness.Program, kubeconfig string, env ...string) replica {

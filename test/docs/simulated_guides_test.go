@@ -49,7 +49,7 @@ func (r guideReader) powerAndFence(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl")
 	credentials := codeBlocks(readSection(t, "docs/guides/users.md", "Give a VM its own password"), "sh")[0]
 	g.Before = map[string]func(){"RerunOnFailure": func() { r.terminal.Run(t, tutorial.Step{Script: credentials, Output: "..."}) }}
-	g.Skip = map[string]string{"fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker"}
+	g.Skip = map[string]string{"fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker", "trust anchor": "changes the host"}
 	r.terminal.Follow(t, g)
 	// This is what the agent reads, with the guide's new login.
 	r.await(t, `curl -sk -u "vm-1:$BMC_PASSWORD" "$SERVER/redfish/v1/Systems/cp1.vm-1" | grep '"PowerState":"On"'`)

@@ -43,7 +43,7 @@ func (r *reader) standIn(t *testing.T, command string) {
 	case "oc adm node-image create --dir workers --kubeconfig prod/auth/kubeconfig":
 		require.Regexp(t, `(?s)hostname: "worker-0".*"192.0.2.30"`, r.read(t, "workers/nodes-config.yaml"))
 	default:
-		require.Regexp(t, `^oc (create|patch|wait) `, command, "the test has no stand-in for this command")
+		require.Regexp(t, `^oc (create|patch|rollout|wait) `, command, "the test has no stand-in for this command")
 	}
 }
 

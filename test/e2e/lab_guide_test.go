@@ -73,10 +73,11 @@ var labAdaptations = strings.NewReplacer(
 	"--iso ./workers/", "--iso http://images.example.com/",
 )
 
-// saveValues saves the example values, with the sections that a page turns on before it installs the chart.
+// saveValues saves the example values, with the sections that a page turns on before it installs the chart. The stand-in
+// for Ironic is on loopback.
 func (r *reader) saveValues(t *testing.T, page string) {
 	t.Helper()
-	r.setValues(t, examplevalues.Read(t).Follow(t, examplevalues.Preparations(page)[0]))
+	r.setValues(t, examplevalues.Read(t).Follow(t, examplevalues.Preparations(page)[0]).WithIronicAt(t, "127.0.0.1"))
 }
 
 func (r *reader) values(t *testing.T) examplevalues.File {

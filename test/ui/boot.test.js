@@ -10,7 +10,7 @@ import { alert, button, card, confirm, consent, focused, link, notices, power, p
 const hung = virtualMachine('cp1.hung', { running: true, guest: { 'ignore-acpi': 'true' } });
 Object.assign(hung.spec.template.spec, { terminationGracePeriodSeconds: 3600 }); // outlasts a slow test
 const fleet = [
-  ...['install', 'failure', 'form', 'firmware', 'entries'].map((name) => virtualMachine(`cp1.${name}`)),
+  ...['install', 'failure', 'form', 'firmware', 'entries', 'login'].map((name) => virtualMachine(`cp1.${name}`)),
   ...['running', 'typo', 'insert'].map((name) => virtualMachine(`cp1.${name}`, { running: true })),
   hung,
 ];
@@ -234,6 +234,17 @@ describe('the Boot tab', { concurrency: 3 }, () => {
       assert.equal((await insert).postDataJSON().VerifyCertificate, verify);
       await alert(page, 'Boot from ISO failed').waitFor();
     }
+  });
+
+  test('a login is verified although the device skips verification by default', async (t) => {
+    const drive = `${uri('cp1.login')}/VirtualMedia/Cd`;
+    await server.redfish('PATCH', drive, { VerifyCertificate: false });
+    const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.login/boot' });
+    await page.route(/BootImage$/, (route) => route.abort());
+    await page.getByRole('checkbox', { name: 'TLS certificate', checked: false }).waitFor();
+    const insert = page.waitForRequest(/BootImage$/);
+    await bootFrom(page, 'https://me:s3cret@127.0.0.1/agent.iso');
+    assert.equal((await insert).postDataJSON().VerifyCertificate, true);
   });
 
   test('a live update keeps the focus and the entries of a form, and saving shows warnings', async (t) => {

@@ -81,6 +81,7 @@ func (in *installation) checks() []check {
 		{"connections", in.checkConnections, cmp.Or(in.controllerErr, in.planesErr)},
 		{"reset-protection", in.checkResetProtection, in.planesErr},
 		{"ca-bundles", in.checkCABundles, in.configErr},
+		{"iso-verification", in.checkImageVerification, in.configErr},
 		{"unverified-https", in.checkUnverifiedImports, in.configErr},
 	}
 }

@@ -81,7 +81,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 		"server only":               serverOnly,
 		"per-namespace RBAC":        perNamespace,
 		"consoles":                  withConsoles,
-		"built-in importer":         oldCDI.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}),
+		"built-in importer":         oldCDI.and(objects{configKey: configWith("datavolume: {insecure_hosts: [192.0.2.0/24]}")}),
 		"mounted key pair":          givenFiles,
 		"password file":             passwordFile,
 		"edge Route":                edgeRoute,
@@ -322,16 +322,19 @@ var faults = map[preflight.Check]map[string]fault{
 		"absent": {withCA, failed, "kubectl create configmap ca -n site"},
 		"no PEM": {withCA.and(objects{"ConfigMap site/ca": "data: {ca.crt: text}"}), failed, "no PEM.*kubectl replace"},
 	},
+	"iso-verification": {
+		"off for all servers": {objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}, warning, "allow_insecure_tls.*insecure_hosts"},
+	},
 	"unverified-https": {
-		"configured":     {noImporter.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true}")}), failed, "allow_insecure_tls.*--clusterrole=kubevirt-redfish-importer"},
-		"importer off":   {oldCDI.and(objects{configKey: configWith("datavolume: {allow_insecure_tls: true, builtin_importer: false}")}), failed, "which is off"},
+		"configured":     {noImporter.and(objects{configKey: configWith("datavolume: {insecure_hosts: [192.0.2.0/24]}")}), failed, "insecure_hosts.*--clusterrole=kubevirt-redfish-importer"},
+		"importer off":   {oldCDI.and(objects{configKey: configWith("datavolume: {insecure_hosts: [192.0.2.0/24], builtin_importer: false}")}), failed, "which is off"},
 		"importer_image": {oldCDI.and(objects{configKey: configWith("datavolume: {importer_image: 'mirror:5000/bmc:v1'}")}), warning, "denied.*importer.image=mirror:5000/bmc:v1"},
 		"server's image": {oldCDI.and(objects{
-			configKey: configWith("datavolume: {allow_insecure_tls: true}"), serverKey: serverWith(mountedConfig+", image: mirror/kubevirt-redfish", configVolumes),
+			configKey: configWith("datavolume: {insecure_hosts: [192.0.2.0/24]}"), serverKey: serverWith(mountedConfig+", image: mirror/kubevirt-redfish", configVolumes),
 		}), failed, "they run mirror/kubevirt-redfish.*only the repository kubevirt-redfish"},
 		"on request": {noImporter, warning, "VerifyCertificate"},
 		"pull secret": {oldCDI.and(objects{
-			configKey: configWith("datavolume: {allow_insecure_tls: true}"), serverKey: "spec: {template: {spec: {imagePullSecrets: [{name: s}]}}}",
+			configKey: configWith("datavolume: {insecure_hosts: [192.0.2.0/24]}"), serverKey: "spec: {template: {spec: {imagePullSecrets: [{name: s}]}}}",
 		}), warning, "datavolume.importer_image"},
 	},
 }
@@ -384,9 +387,9 @@ func TestUnreachableGuardFails(t *testing.T) {
 var needs = map[string][]preflight.Check{
 	"Deployment": {
 		"server", "controller", "version", "crds", "configuration", "chassis", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
-		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "ca-bundles", "unverified-https",
+		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "ca-bundles", "iso-verification", "unverified-https",
 	},
-	"Secret":                  {"configuration", "chassis", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "unverified-https"},
+	"Secret":                  {"configuration", "chassis", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "iso-verification", "unverified-https"},
 	"SubjectAccessReview":     {"server-rbac", "controller-rbac", "server-scope", "controller-scope"},
 	"RoleBinding":             {"server-scope", "controller-scope"},
 	policyKind:                {"policies"},

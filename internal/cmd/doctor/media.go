@@ -91,6 +91,27 @@ func (in *installation) cdiSkipsVerification(ctx context.Context) (bool, error) 
 	return err == nil && keepsField(crd, "v1beta1", "spec", "source", "http", "insecureSkipVerify"), err
 }
 
+// checkImageVerification warns of the setting that turns verification off for all image servers.
+func (in *installation) checkImageVerification(context.Context) report {
+	if !in.config.DataVolume.AllowInsecureTLS {
+		return nil
+	}
+	return report{warning.Because("datavolume.allow_insecure_tls is set, so anyone who can intercept the download of an ISO can replace it.").
+		WithFix("remove it, and list only the servers that cannot be verified, such as Ironic, in datavolume.insecure_hosts")}
+}
+
+// unverifiedKey returns the key with which the configuration skips verification of image servers, or "".
+func (in *installation) unverifiedKey() string {
+	switch settings := &in.config.DataVolume; {
+	case settings.AllowInsecureTLS:
+		return "datavolume.allow_insecure_tls"
+	case len(settings.InsecureHosts) > 0:
+		return "datavolume.insecure_hosts"
+	default:
+		return ""
+	}
+}
+
 // checkUnverifiedImports fails only if the configuration skips verification. Otherwise only some requests do.
 func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 	settings := &in.config.DataVolume
@@ -103,8 +124,8 @@ func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 		return report{passed.Because("CDI can import over HTTPS without verification.")}
 	case settings.BuiltInImporter:
 		return in.checkImporter(ctx)
-	case settings.AllowInsecureTLS:
-		return report{failed.Because("With CDI before 1.66, datavolume.allow_insecure_tls needs the built-in importer, which is off.").
+	case in.unverifiedKey() != "":
+		return report{failed.Because("With CDI before 1.66, %s needs the built-in importer, which is off.", in.unverifiedKey()).
 			WithFix("verify the image servers with datavolume.cert_config_map instead, upgrade CDI, or turn the importer on")}
 	}
 	return report{passed.Because("CDI is older than 1.66 and the built-in importer is off, so HTTPS imports need a verified certificate.")}
@@ -112,8 +133,8 @@ func (in *installation) checkUnverifiedImports(ctx context.Context) report {
 
 func (in *installation) checkImporter(ctx context.Context) report {
 	status, affected := warning, "requests with VerifyCertificate: false need"
-	if in.config.DataVolume.AllowInsecureTLS {
-		status, affected = failed, "datavolume.allow_insecure_tls needs"
+	if key := in.unverifiedKey(); key != "" {
+		status, affected = failed, key+" needs"
 	}
 	grants, incomplete := in.importerGrants()
 	r := append(in.checkGrants(ctx, grants...), in.checkImporterRepository(ctx)...)
@@ -139,7 +160,7 @@ func (in *installation) importerGrants() (grants []grant, incomplete report) {
 }
 
 func (in *installation) checkImporterImage() report {
-	if settings := &in.config.DataVolume; !settings.AllowInsecureTLS || settings.ImporterImage != "" || len(in.server.Pod().ImagePullSecrets) == 0 {
+	if in.unverifiedKey() == "" || in.config.DataVolume.ImporterImage != "" || len(in.server.Pod().ImagePullSecrets) == 0 {
 		return nil
 	}
 	return report{warning.Because("The built-in importer runs the image %s in the VMs' namespaces, without the server's pull secrets.", in.server.Container().Image).

@@ -28,6 +28,7 @@ func startImageServer(t *testing.T) (environment func(path string) map[string]st
 			http.NotFound(w, r)
 			return
 		}
+		w.Header().Set("Content-Type", "application/octet-stream")
 		_, _ = io.WriteString(w, "an image")
 	}))
 	t.Cleanup(server.Close)

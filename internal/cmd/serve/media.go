@@ -20,7 +20,8 @@ func mediaOptions(c *config.Config) kubevirt.MediaOptions {
 	return kubevirt.MediaOptions{
 		Sources:      imagesource.Options{Policy: c.ImagePolicy()},
 		StorageClass: v.StorageClass, AccessMode: v.AccessMode, VolumeMode: v.VolumeMode,
-		DefaultSize: sizes.Default, MinSize: sizes.Min, MaxSize: sizes.Max, Unverified: v.AllowInsecureTLS, CertConfigMap: v.CertConfigMap,
+		DefaultSize: sizes.Default, MinSize: sizes.Min, MaxSize: sizes.Max,
+		Unverified: v.AllowInsecureTLS, InsecureHosts: v.InsecureHosts, CertConfigMap: v.CertConfigMap,
 		Timeout: time.Duration(v.ISODownloadTimeout), Limit: v.MaxImports, Share: v.ShareImports,
 		Network: v.ImporterNetwork, Chassis: chassis,
 		Importer: kubevirt.ImporterOptions{Disabled: !v.BuiltInImporter, Image: v.ImporterImage},

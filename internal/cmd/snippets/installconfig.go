@@ -1,6 +1,10 @@
 package snippets
 
-import "fmt"
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
 
 const installConfigPath = "install-config.yaml"
 
@@ -11,9 +15,23 @@ func (s *snippet) ipiDocuments() []document {
 	}
 	header := []string{
 		installConfigPath,
-		"The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.",
+		"Ironic serves its ISO from the members' subnet, with a certificate that the installer generates.",
+		"To accept that, the BMC server needs this in datavolume of its configuration:",
+		"  insecure_hosts: " + s.ironicNetworks(),
 	}
 	return append([]document{{file: installConfigPath, header: header, body: s.installConfig()}}, s.etcdDocuments()...)
+}
+
+// ironicNetworks returns the members' subnets as a YAML list. Ironic runs there on the bootstrap VM, and later on a member.
+func (s *snippet) ironicNetworks() string {
+	if len(s.Network.Subnets) == 0 {
+		return "[THE_SUBNET]"
+	}
+	var networks []string
+	for _, subnet := range s.Network.Subnets {
+		networks = append(networks, strconv.Quote(subnet.String()))
+	}
+	return "[" + strings.Join(networks, ", ") + "]"
 }
 
 type installConfig struct {

@@ -198,7 +198,7 @@ func TestTheBMCsCAReachesTheInstalledCluster(t *testing.T) {
 
 func TestInstallerProvisionedSnippetNamesItsPrerequisites(t *testing.T) {
 	static := production(t).snippet(t, Options{Kind: "ipi"})
-	require.Contains(t, static, "datavolume.allow_insecure_tls")
+	require.Contains(t, static, `insecure_hosts: ["192.0.2.0/24"]`)
 	require.Empty(t, field(t, static, "platform.baremetal.bootstrapExternalStaticGateway"), "it is of no use without the address")
 	uncommented := strings.ReplaceAll(static, "# bootstrapExternal", "bootstrapExternal")
 	require.Contains(t, field(t, uncommented, "platform.baremetal"), "bootstrapExternalStaticIP")

@@ -57,6 +57,7 @@ datavolume:
   storage_class: "fast"
   storage_size: "20Gi"
   allow_insecure_tls: "True"
+  insecure_hosts: ["10.2.0.0/16"]
   cert_config_map: "ca-bundle"
   vm_update_timeout: "2m"
   iso_download_timeout: "1h30m"

@@ -10,8 +10,8 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -110,7 +110,7 @@ func StatusMessage(err error) string {
 	if name := webhookName.FindString(message); name != "" {
 		return name // the rest has addresses inside the cluster
 	}
-	message = text.WithoutQueries(message) // it may quote an image URL
+	message = imagesource.Scrub(message) // it may quote an image URL
 	if IsTemporary(err) || IsPermanent(err) {
 		return strings.TrimPrefix(message, wrapperPrefix)
 	}

@@ -65,3 +65,8 @@ func TestQuotedRefusalHasNoWrapperAndNoAddress(t *testing.T) {
 	require.Equal(t, denied, StatusMessage(apierrors.NewInternalError(statusError(400, denied))))
 	require.Equal(t, `failed calling webhook "a"`, StatusMessage(statusError(500, `Internal error occurred: failed calling webhook "a": dial tcp 192.0.2.1:443`)))
 }
+
+func TestQuotedRefusalKeepsOnlyTheHostOfAURL(t *testing.T) {
+	denied := apierrors.NewBadRequest(`source "https://img.example.test/byapikey/s3cret/live.iso" is not allowed`)
+	require.Equal(t, `source "https://img.example.test" is not allowed`, StatusMessage(denied))
+}

@@ -153,7 +153,9 @@ func (in *insertion) skipsVerification() bool {
 	if in.Verify != nil {
 		return !*in.Verify
 	}
-	return !in.m.Medium(in.device).ShouldVerify(!in.settings.Unverified)
+	// Whoever has written the configuration has not decided that this client's password may go to any certificate.
+	protectsLogin := in.UserName != "" && model.IsHTTPS(in.Image)
+	return !in.m.Medium(in.device).ShouldVerify(protectsLogin || !in.settings.SkipsVerification(in.Image))
 }
 
 // needsVerification reports whether the request demands TLS verification that the current medium has not had.

@@ -24,8 +24,10 @@ type Options struct {
 	MinSize int64
 	// MaxSize limits the size of an image in bytes; 0 means no limit.
 	MaxSize int64
-	// Unverified skips TLS verification of image servers unless a client requests it.
-	Unverified bool
+	// Unverified skips TLS verification of all image servers, and InsecureHosts that of some. Neither applies if a client
+	// requests verification or sends a login.
+	Unverified    bool
+	InsecureHosts imagesource.HostList
 	// CertConfigMap names an optional ConfigMap in the VM's namespace with the CA bundle for image servers.
 	CertConfigMap string
 	// Timeout limits an import; default 30 minutes.
@@ -41,6 +43,11 @@ type Options struct {
 	Network string
 	// Chassis overrides options for the VMs of a chassis. The first of a VM's chassis that sets an option wins.
 	Chassis map[auth.ChassisName]ChassisOptions
+}
+
+// SkipsVerification reports whether the configuration exempts an image's server from TLS verification.
+func (o *Options) SkipsVerification(image string) bool {
+	return o.Unverified || model.IsHTTPS(image) && o.InsecureHosts.HasHostOf(image)
 }
 
 // ChassisOptions override the [MediaOptions] of the same names, unless they are empty.
@@ -92,7 +99,8 @@ func (r *Reconciler) SetOptions(opts Options) {
 	opts.DefaultSize = cmp.Or(opts.DefaultSize, 10<<30)
 	opts.Timeout = cmp.Or(opts.Timeout, 30*time.Minute)
 	r.current.Store(&Settings{opts, imagesource.NewProber(opts.Sources)})
-	if opts.Unverified && !opts.Importer.Disabled && !opts.Importer.enabled() {
+	hasExceptions := opts.Unverified || len(opts.InsecureHosts) > 0
+	if hasExceptions && !opts.Importer.Disabled && !opts.Importer.enabled() {
 		r.Logger.Warn("unverified HTTPS imports will fail with CDI before 1.66; set datavolume.importer_image")
 	}
 }

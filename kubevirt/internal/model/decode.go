@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unique"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -215,7 +215,7 @@ func (w *WireVM) revisions() string {
 func convertConditions(wire []wireCondition) Conditions {
 	list := make([]Condition, len(wire))
 	for i, c := range wire {
-		list[i] = Condition{c.Type, c.Status, c.Reason, text.WithoutQueries(c.Message), c.LastTransitionTime}
+		list[i] = Condition{c.Type, c.Status, c.Reason, imagesource.Scrub(c.Message), c.LastTransitionTime}
 	}
 	return PackConditions(list...)
 }

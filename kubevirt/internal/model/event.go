@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -71,7 +71,7 @@ func (w *WireEvent) Convert() (*Event, error) {
 	}
 	r := &Event{
 		Meta: id, Kind: intern(w.Involved.Kind), Involved: Key{id.Namespace, intern(w.Involved.Name)}, Reason: intern(w.Reason),
-		message:   intern(text.WithoutQueries(w.Message)),
+		message:   intern(imagesource.Scrub(w.Message)),
 		component: intern(cmp.Or(w.Source.Component, w.Reporter)), warning: w.Type == "Warning", Count: max(w.Count, 1),
 	}
 	r.First = firstNonZero(w.First, w.At, w.Metadata.CreationTimestamp)

@@ -12,8 +12,8 @@ import (
 type LegacyInput struct {
 	// TakeOverAfter is how long the markers must have been unchanged.
 	TakeOverAfter time.Duration
-	// Unverified is the configured default for TLS verification of image servers.
-	Unverified bool
+	// SkipsVerification reports whether the configuration skips TLS verification for an image. Nil skips none.
+	SkipsVerification func(image string) bool
 	// ImportBlocker is why no image can be imported, or "".
 	ImportBlocker string
 }
@@ -38,7 +38,8 @@ func AdoptLegacy(m *model.Machine, legacy model.LegacyState, in Input) Step {
 		patch.SetAnnotation(m, markers.Boot, legacy.Boot.String())
 	}
 	if legacy.CD != nil {
-		legacy.CD.Unverified = !legacy.CD.ShouldVerify(!in.Legacy.Unverified)
+		isExempt := in.Legacy.SkipsVerification != nil && in.Legacy.SkipsVerification(legacy.CD.Image)
+		legacy.CD.Unverified = !legacy.CD.ShouldVerify(!isExempt)
 		if in.Legacy.ImportBlocker != "" && legacy.CD.State == model.MediaImporting {
 			legacy.FailImport(in.Legacy.ImportBlocker, in.Now)
 		}

@@ -17,8 +17,8 @@ type Convention string
 const (
 	// Enhanced IDs are "<namespace>.<name>".
 	Enhanced Convention = "enhanced"
-	// Legacy IDs are the VM's name. A VM keeps its enhanced ID if an earlier chassis of the client has a VM of that
-	// name, or if the name could be another VM's enhanced ID.
+	// Legacy IDs are the VM's name. A VM keeps its enhanced ID if its name means another VM to the client, is contested,
+	// or could be another VM's enhanced ID.
 	Legacy Convention = "legacy"
 )
 
@@ -32,6 +32,8 @@ type Snapshot struct {
 	SystemID redfish.SystemID
 	// Synced is false while the VMI may be missing from the cache.
 	Synced bool
+	// Contested has the enhanced IDs of two VMs, if the ID is a bare name that could mean either. Machine is then nil.
+	Contested []string
 }
 
 // VersionAt changes whenever the system's description may. The top byte of Object covers changes that time alone causes.
@@ -46,6 +48,10 @@ func (s *Store) Find(principal auth.Principal, id string, convention Convention)
 	defer s.mu.RUnlock()
 	f := Snapshot{Machine: s.byID(principal, id, convention), Epoch: s.epoch, SystemID: redfish.SystemID(id)}
 	if f.Machine == nil {
+		return f
+	}
+	if older := s.olderNamesake(principal, id, f.Machine); older != nil {
+		f.Machine, f.Contested = nil, []string{older.EnhancedID(), f.EnhancedID()}
 		return f
 	}
 	f.Synced, f.StaleSince = s.synced[f.Namespace], s.staleSince(f.Namespace)
@@ -101,6 +107,20 @@ func (s *Store) byName(principal auth.Principal, name string) *model.Machine {
 	return nil
 }
 
+// olderNamesake returns the VM from which found would take the ID, or nil. That is a VM of the same name, in a later chassis of
+// the principal, that has existed before. Clients that use the bare name may mean either one, so it then means neither.
+func (s *Store) olderNamesake(principal auth.Principal, id string, found *model.Machine) *model.Machine {
+	if id != found.Name {
+		return nil
+	}
+	for i := range s.exposure.Chassis() {
+		if m := s.inChassis(principal, i, id); m != nil && m.VM.Created.Before(found.VM.Created) {
+			return m
+		}
+	}
+	return nil
+}
+
 // inChassis returns the named machine of a chassis if it is visible. Declared VMs are not found by name, or a tenant
 // could take over the name of another tenant's VM.
 func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.Machine {
@@ -132,7 +152,7 @@ func isVisibleIn(exposure *auth.Exposure, principal auth.Principal, m *model.Mac
 // canonicalID requires the lock.
 func (s *Store) canonicalID(principal auth.Principal, k model.Key, convention Convention) redfish.SystemID {
 	if convention == Legacy {
-		if m := s.byID(principal, k.Name, convention); m != nil && m.Key == k {
+		if m := s.byID(principal, k.Name, convention); m != nil && m.Key == k && s.olderNamesake(principal, k.Name, m) == nil {
 			return redfish.SystemID(k.Name)
 		}
 	}

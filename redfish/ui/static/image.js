@@ -16,13 +16,20 @@ export function imageFields({ autofocus = false, label = 'ISO URL' } = {}) {
   url.title =
     'The URL must start with http:// or https://. If it needs a login, write https://USER:PASSWORD@HOST/PATH.';
   const verify = el('input', { type: 'checkbox', checked: true });
+  let deviceVerifies = true;
+  // The device's default may be the configuration's, which must not send a password to any certificate.
+  const showDefault = () => {
+    verify.defaultChecked = deviceVerifies || /^[^/]*\/\/[^/]*@/.test(url.value);
+  };
+  url.addEventListener('input', showDefault);
   return {
     fields: [field(label, url), checkField('Verify the download server’s TLS certificate', verify)],
     read: () => parseImage(url.value, verify.checked),
     /** Takes the default, which the user's choice overrides, from a device. @param {import('./redfish.js').Medium} [medium] */
     setDevice(medium) {
       // An inserted image's setting was a choice for that image only.
-      verify.defaultChecked = Boolean(medium?.Image) || medium?.VerifyCertificate !== false;
+      deviceVerifies = Boolean(medium?.Image) || medium?.VerifyCertificate !== false;
+      showDefault();
     },
   };
 }

@@ -65,6 +65,12 @@ func (f File) Replace(t testing.TB, old, replacement string) File {
 	return File(strings.ReplaceAll(string(f), old, replacement))
 }
 
+// WithIronicAt returns the file with an address entered in the section insecure-iso.
+func (f File) WithIronicAt(t testing.TB, address string) File {
+	t.Helper()
+	return f.Replace(t, "insecure_hosts: [192.0.2.0/24]", "insecure_hosts: ["+address+"]")
+}
+
 // Follow returns the file after the instructions in a part of a page.
 func (f File) Follow(t testing.TB, text string) File {
 	t.Helper()

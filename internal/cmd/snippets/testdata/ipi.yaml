@@ -1,5 +1,7 @@
 # install-config.yaml
-# The installer serves its ISO with a certificate that it generates, so the BMC server needs datavolume.allow_insecure_tls.
+# Ironic serves its ISO from the members' subnet, with a certificate that the installer generates.
+# To accept that, the BMC server needs this in datavolume of its configuration:
+#   insecure_hosts: [THE_SUBNET]
 apiVersion: v1
 metadata:
   name: "east"
