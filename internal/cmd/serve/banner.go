@@ -69,7 +69,8 @@ func program() string { return text.ShellWord(os.Args[0]) }
 
 // writeCommands uses no kubeconfig, so that the commands cannot reach a real cluster.
 func (s *server) writeCommands(b *strings.Builder, url, iso string) {
-	fmt.Fprintf(b, "\nIn a second terminal, in this directory:\n\n  export %s=%s %s=true\n", cmdutil.URLVariable, text.ShellWord(url), cmdutil.InsecureVariable)
+	b.WriteString("\nIn a second terminal, in this directory. These skip verification, because the simulator has a self-signed certificate:\n")
+	fmt.Fprintf(b, "\n  export %s=%s %s=true\n", cmdutil.URLVariable, text.ShellWord(url), cmdutil.InsecureVariable)
 	fmt.Fprintf(b, "  export %s=admin", cmdutil.UsernameVariable)
 	if password, _ := s.bannerLogin(); s.canExportPassword() { // otherwise the commands prompt for it
 		fmt.Fprintf(b, ` %s="%s"`, cmdutil.PasswordVariable, password)

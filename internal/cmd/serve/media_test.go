@@ -21,6 +21,7 @@ func TestMediaOptionsMatchTheFile(t *testing.T) {
 			Key: "datavolume.sources", Schemes: []string{"https"}, Hosts: []string{"img.example.test", "*.cdn.example.test"}, Networks: []netip.Prefix{netip.MustParsePrefix("10.1.0.0/16")},
 		}},
 		StorageClass: "fast", AccessMode: "ReadWriteMany", VolumeMode: "Block", DefaultSize: 20 << 30, MaxSize: 8 << 30, Unverified: true,
+		InsecureHosts: imagesource.HostList{"10.2.0.0/16"},
 		CertConfigMap: "ca-bundle", Timeout: 90 * time.Minute, Limit: 4, Share: true, Importer: kubevirt.ImporterOptions{Disabled: true, Image: "registry.example.test/kubevirt-redfish:v1"},
 		MinSize: 2 << 30, Network: "default/images", Chassis: map[auth.ChassisName]kubevirt.ChassisMediaOptions{
 			"node-0": {StorageClass: "local", CertConfigMap: "ironic-ca", Network: "provisioning"}, "node-1": {},

@@ -34,7 +34,7 @@ func (f *sourceFlags) addTo(cmd *cobra.Command) {
 	flags.StringVar(&f.passwordFile, "iso-password-file", "",
 		"Read the password of --iso-username from this `FILE`. By default, it comes from $"+sourcePasswordVariable+" or a prompt.")
 	flags.BoolVar(&f.insecure, "iso-insecure", false,
-		"Do not verify the certificate of the ISO's web server. By default, the configuration of kubevirt-redfish decides.")
+		"Do not verify the certificate of the ISO's web server. Without a login, the configuration of kubevirt-redfish decides by default.")
 }
 
 // load checks the flags and reads the password, unless that must be asked for.
