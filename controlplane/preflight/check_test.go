@@ -148,21 +148,21 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 		},
 		"image": {
 			"address":         {image, NotChecked, "controller does not check the image's address"},
-			"login":           {spec("rootDisk: {source: {http: {url: 'http://images.test/os', secretRef: login}}}"), Warning, "Secret site/login does not exist"},
-			"source PVC":      {spec("rootDisk: {source: {pvc: {name: os}}}"), Warning, "site/os does not exist"},
+			"login":           {spec("rootDisk: {source: {http: {url: 'http://images.test/os', secretRef: login}}}"), Failed, "Secret site/login does not exist"},
+			"source PVC":      {spec("rootDisk: {source: {pvc: {name: os}}}"), Failed, "site/os does not exist"},
 			"existing source": {spec("rootDisk: {source: {pvc: {name: os}}}").and(objects{"PersistentVolumeClaim site/os": ""}), Passed, "can be cloned"},
-			"DataSource":      {spec("rootDisk: {sourceRef: {name: os}}"), Warning, "DataSource site/os does not exist"},
+			"DataSource":      {spec("rootDisk: {sourceRef: {name: os}}"), Failed, "DataSource site/os does not exist"},
 		},
 		"user-data": {
-			"absent": {spec("userData: {secretNames: [data]}"), Warning, "Secret data does not exist"},
-			"empty":  {spec("userData: {secretNames: [data]}").and(objects{"Secret site/data": ""}), Warning, "nothing under the key userdata"},
+			"absent": {spec("userData: {secretNames: [data]}"), Failed, "Secret data does not exist"},
+			"empty":  {spec("userData: {secretNames: [data]}").and(objects{"Secret site/data": ""}), Failed, "nothing under the key userdata"},
 			"sound":  {spec("userData: {secretNames: [data]}").and(objects{"Secret site/data": "data: {userdata: eA==}"}), Passed, ""},
 		},
 		"bmc-secret": {
-			"unlabelled":      {spec("bmc: {secretNames: [login]}").and(objects{"Secret site/login": ""}), Warning, "label"},
+			"unlabelled":      {spec("bmc: {secretNames: [login]}").and(objects{"Secret site/login": ""}), Failed, "label"},
 			"other namespace": {spec("bmc: {secretNames: [other/login]}"), Failed, `"other/login" in spec.bmc.secretNames is not the name`},
 		},
-		"volumes": {"Secret": {spec("template: {spec: {volumes: [{name: s, secret: {secretName: keys}}]}}"), Warning, "Secret site/keys does not exist"}},
+		"volumes": {"Secret": {spec("template: {spec: {volumes: [{name: s, secret: {secretName: keys}}]}}"), Failed, "Secret site/keys does not exist"}},
 		"limit-range": {
 			"wide":    {limit("type: Container, max: {memory: 20Gi}"), Passed, "admits"},
 			"maximum": {limit("type: Pod, max: {memory: 16Gi}"), Failed, "maximum"},

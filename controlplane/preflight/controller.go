@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -174,8 +175,15 @@ func (r *reconciler) setCondition(ctx context.Context, checked *v1alpha1.Virtual
 	return nil
 }
 
-// condition lists problems, worst first, and node headroom. It omits each Detail.
+// condition lists problems, worst first, and node headroom. It omits each Detail. It only warns of an object that may
+// still arrive, because the controller can see a control plane before the rest of its file has been applied.
 func (r Report) condition(generation int64) metav1.Condition {
+	r = slices.Clone(r)
+	for i := range r {
+		if r[i].isAwaited {
+			r[i].Status = Warning
+		}
+	}
 	c := metav1.Condition{Type: v1alpha1.PreflightPassed, Status: metav1.ConditionTrue, Reason: r.Verdict(), ObservedGeneration: generation}
 	var lines []string
 	for _, result := range r.With(Failed, Warning, NotChecked, Passed) {

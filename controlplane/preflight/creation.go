@@ -48,7 +48,7 @@ func (f *Facts) checkReferences() (report Report) {
 	return report
 }
 
-// isProvisional reports whether the report has a warning that ends by itself, when an object arrives or the disks are created.
+// isProvisional reports whether the report has a result that ends by itself, when an object arrives or the disks are created.
 func (f *Facts) isProvisional(report Report) bool {
 	isMissing := func(r creation.Result) bool { return r.Severity == creation.Missing }
 	isAboutNewDisks := func(r Result) bool {
@@ -60,13 +60,13 @@ func (f *Facts) isProvisional(report Report) bool {
 	return slices.ContainsFunc(report.With(Warning, NotChecked), isAboutNewDisks) && len(f.request().NewDisks()) > 0
 }
 
-// statuses only warns of what is missing, because a manifest may be checked before its Secrets are applied.
+// statuses fails whatever keeps the members from starting as things stand.
 var statuses = map[creation.Severity]Status{
-	creation.Fine: Passed, creation.Unchecked: NotChecked, creation.Doubtful: Warning, creation.Missing: Warning, creation.Fatal: Failed,
+	creation.Fine: Passed, creation.Unchecked: NotChecked, creation.Doubtful: Warning, creation.Missing: Failed, creation.Fatal: Failed,
 }
 
 func resultOf(r creation.Result) Result {
-	return Result{Status: statuses[r.Severity], Reason: r.Sentence(), Fix: r.Fix}
+	return Result{Status: statuses[r.Severity], Reason: r.Sentence(), Fix: r.Fix, isAwaited: r.Severity == creation.Missing}
 }
 
 func reportFrom(results creation.Results) (report Report) {

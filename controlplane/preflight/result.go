@@ -36,6 +36,8 @@ type Result struct {
 	Detail string `json:"detail,omitempty"`
 	// command ends Fix. Tenants do not see it, because it may show the cluster's configuration.
 	command string
+	// isAwaited marks a failure that ends when an object arrives.
+	isAwaited bool
 }
 
 // Because returns a result with this status and a formatted reason.

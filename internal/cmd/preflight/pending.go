@@ -13,13 +13,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-const claimKind = "PersistentVolumeClaim"
+const (
+	claimKind    = "PersistentVolumeClaim"
+	snapshotKind = "VolumeSnapshot"
+)
 
 // pendingKinds are the kinds that a control plane depends on, and that may come with it in one file. The value is true for
 // those that are in a namespace.
 var pendingKinds = map[string]bool{
 	"Secret": true, "ConfigMap": true, claimKind: true, "DataVolume": true, "DataSource": true, "NetworkAttachmentDefinition": true,
-	"ResourceQuota": true, "LimitRange": true, "PriorityClass": false, "StorageClass": false,
+	snapshotKind: true, "ResourceQuota": true, "LimitRange": true, "PriorityClass": false, "StorageClass": false,
 }
 
 // pendingClient reads the cluster as it will be once the other objects in the file are applied.
@@ -45,6 +48,9 @@ func withPending(c client.Client, objects []*unstructured.Unstructured, namespac
 		}
 		if o.GetKind() == "DataVolume" { // the checks ask only for its claim
 			o = claimOf(o)
+		}
+		if o.GetKind() == snapshotKind { // like a DataVolume, it is taken to become ready
+			o.Object["status"] = map[string]any{"readyToUse": true}
 		}
 		if typed, err := c.Scheme().New(o.GroupVersionKind()); err == nil && decode(o, typed) != nil {
 			// The cause may quote a Secret's content.
@@ -87,13 +93,14 @@ func (c *pendingClient) ofKind(like runtime.Object) []*unstructured.Unstructured
 	return slices.DeleteFunc(slices.Clone(c.objects), func(o *unstructured.Unstructured) bool { return o.GroupVersionKind() != kind })
 }
 
-// Get prefers the file's object. A claim is the exception, because applying it again does not replace its volume.
+// Get prefers the file's object. Claims and snapshots are the exception, because applying one again does not replace its data.
 func (c *pendingClient) Get(ctx context.Context, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
 	for _, o := range c.ofKind(into) {
 		if client.ObjectKeyFromObject(o) != key {
 			continue
 		}
-		if o.GetKind() == claimKind && c.Client.Get(ctx, key, into, options...) == nil {
+		holdsData := o.GetKind() == claimKind || o.GetKind() == snapshotKind
+		if holdsData && c.Client.Get(ctx, key, into, options...) == nil {
 			return nil
 		}
 		return decode(o, into)

@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -28,6 +29,8 @@ const bundle = `
 {apiVersion: v1, kind: ResourceQuota, metadata: {name: raised}, spec: {hard: {pods: 9}}}
 ---
 {apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, metadata: {name: golden}}
+---
+{apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, metadata: {name: golden}}
 `
 
 func TestObjectsInTheFileCountAsApplied(t *testing.T) {
@@ -49,6 +52,12 @@ func TestObjectsInTheFileCountAsApplied(t *testing.T) {
 	require.NoError(t, get("golden", &corev1.PersistentVolumeClaim{}))
 	require.True(t, apierrors.IsNotFound(get("foreign", &corev1.Secret{})))
 	require.True(t, apierrors.IsNotFound(get("moved", &corev1.ConfigMap{})))
+
+	var snapshot unstructured.Unstructured
+	snapshot.SetAPIVersion("snapshot.storage.k8s.io/v1")
+	snapshot.SetKind("VolumeSnapshot")
+	require.NoError(t, get("golden", &snapshot))
+	require.Equal(t, map[string]any{"readyToUse": true}, snapshot.Object["status"])
 
 	var quotas corev1.ResourceQuotaList
 	require.NoError(t, c.List(t.Context(), &quotas, client.InNamespace("site")))

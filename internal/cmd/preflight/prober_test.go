@@ -3,6 +3,7 @@ package preflight
 import (
 	"context"
 	"encoding/pem"
+	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -16,6 +17,7 @@ import (
 	batchv1 "k8s.io/api/batch/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -149,16 +151,32 @@ func TestAServiceNameThatCannotBeReachedIsNotAFailure(t *testing.T) {
 }
 
 func TestAStoppedControllerIsReported(t *testing.T) {
+	unguarded := apierrors.NewNotFound(corev1.Resource("pods"), "probe")
 	for name, c := range map[string]struct {
 		renewedAgo time.Duration
-		want       int
-	}{"running": {0, 0}, "stopped": {2 * time.Hour, 1}} {
+		// eviction is the answer to the probe of the guard.
+		eviction error
+		want     preflight.Status
+	}{
+		"running":                 {0, unguarded, ""},
+		"stopped":                 {2 * time.Hour, unguarded, preflight.Failed},
+		"without leader election": {2 * time.Hour, errors.New("the eviction guard is reachable"), preflight.Warning},
+		"the user may not probe":  {2 * time.Hour, apierrors.NewForbidden(corev1.Resource("pods"), "probe", errors.New("denied")), preflight.Warning},
+	} {
 		lease := &coordinationv1.Lease{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "bmc", Name: markers.LeaderLease},
 			Spec:       coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(time.Now().Add(-c.renewedAgo))), LeaseDurationSeconds: new(int32(3600))},
 		}
 		byName := func(o client.Object) []string { return []string{o.GetName()} }
-		p := Prober{Client: fake.NewClientBuilder().WithObjects(lease).WithIndex(lease, "metadata.name", byName).Build()}
-		require.Len(t, p.checkController(t.Context()).With(preflight.Warning), c.want, name)
+		evict := func(context.Context, client.Client, string, client.Object, client.Object, ...client.SubResourceCreateOption) error {
+			return c.eviction
+		}
+		cluster := fake.NewClientBuilder().WithObjects(lease).WithIndex(lease, "metadata.name", byName)
+		p := Prober{Client: cluster.WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: evict}).Build()}
+		var got preflight.Status
+		for _, result := range p.checkController(t.Context()) {
+			got = result.Status
+		}
+		require.Equal(t, c.want, got, name)
 	}
 }

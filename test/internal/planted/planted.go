@@ -68,7 +68,7 @@ func storageQuota(size string) []string {
 func lacking(field, kind, text string) Case {
 	return Case{
 		Fields: []string{"rootDisk.source." + field}, Spec: source(text),
-		Verdict: "Warning +image: " + kind + ` \S+/absent does not exist`, Cause: "DataVolume cp-0-root",
+		Verdict: "Failed +image: " + kind + ` \S+/absent does not exist`, Cause: "DataVolume cp-0-root",
 	}
 }
 
@@ -161,35 +161,35 @@ var Cases = map[string]Case{
 	"login for GCS":        lacking("gcs.secretRef", "Secret", "gcs: {url: 'IMAGES/bucket/os', secretRef: absent}"),
 	"source PVC": {
 		Fields: []string{"rootDisk.source.pvc.name"}, Spec: source("pvc: {name: absent}"),
-		Verdict: `Warning +image: PersistentVolumeClaim \S+/absent does not exist`, Cause: "absent",
+		Verdict: `Failed +image: PersistentVolumeClaim \S+/absent does not exist`, Cause: "absent",
 	},
 	"permission to clone": {
 		Fields: []string{"rootDisk.source.pvc.namespace"}, Spec: source("pvc: {name: golden, namespace: ELSEWHERE}"),
-		Verdict: "Warning +image: .* may not create datavolumes/source in namespace ELSEWHERE", Cause: "insufficient permissions in clone source namespace ELSEWHERE",
+		Verdict: "Failed +image: .* may not create datavolumes/source in namespace ELSEWHERE", Cause: "insufficient permissions in clone source namespace ELSEWHERE",
 	},
 	"source snapshot": {
 		Fields: []string{"rootDisk.source.snapshot.name", "rootDisk.source.snapshot.namespace"}, Spec: source("snapshot: {name: absent}"),
-		Verdict: `Warning +image: VolumeSnapshot \S+/absent does not exist`, Cause: "DataVolume cp-0-root|VolumeSnapshot",
+		Verdict: `Failed +image: VolumeSnapshot \S+/absent does not exist`, Cause: "DataVolume cp-0-root|VolumeSnapshot",
 	},
 	"DataSource": {
 		Fields: []string{"rootDisk.sourceRef.name", "rootDisk.sourceRef.namespace"}, Spec: "rootDisk: {sourceRef: {name: absent, namespace: ELSEWHERE}}",
-		Verdict: "Warning +image: DataSource ELSEWHERE/absent does not exist", Cause: "DataSource ELSEWHERE/absent",
+		Verdict: "Failed +image: DataSource ELSEWHERE/absent does not exist", Cause: "DataSource ELSEWHERE/absent",
 	},
 
 	"user data": {
 		Fields: []string{"userData.secretNames"}, Spec: "userData: {secretNames: [absent]}",
-		Verdict: "Warning +user-data: .*its user data Secret absent does not exist", Cause: "its user data Secret absent does not exist",
+		Verdict: "Failed +user-data: .*its user data Secret absent does not exist", Cause: "its user data Secret absent does not exist",
 	},
 	"BMC Secret": {
 		Fields: []string{"bmc.secretNames"}, Spec: "bmc: {secretNames: [absent]}",
-		Verdict: `Warning +bmc-secret: Secret \S+/absent does not exist`, Cause: "Secret absent not found",
+		Verdict: `Failed +bmc-secret: Secret \S+/absent does not exist`, Cause: "Secret absent not found",
 	},
 	"claim in the template": {
-		Fields: []string{"template"}, Spec: "template: " + lacksClaim, Verdict: "Warning +volumes: The PersistentVolumeClaim absent", Cause: "absent",
+		Fields: []string{"template"}, Spec: "template: " + lacksClaim, Verdict: "Failed +volumes: The PersistentVolumeClaim absent", Cause: "absent",
 	},
 	"claim in a member's template": {
 		Fields: []string{"members.template"}, Spec: "members: [{name: master, template: " + lacksClaim + "}]",
-		Verdict: "Warning +volumes: The PersistentVolumeClaim absent", Cause: "absent",
+		Verdict: "Failed +volumes: The PersistentVolumeClaim absent", Cause: "absent",
 	},
 	"claim of an adopted member, which the controller creates": {
 		Fields: []string{"members.volumes.claimName"}, Spec: "members: [{name: master, volumes: [{claimName: absent, size: 1Gi}], " + adopted + "}]",
