@@ -45,7 +45,8 @@ const (
 	// usually because of a mistake in `spec.template`.
 	ReasonInvalidTemplate = "InvalidTemplate"
 	// ReasonCredentialsUnusable, with status False, means that a Secret in `spec.bmc.secretNames` is missing, or a
-	// member's Secret lacks the label `kubevirt-redfish.io/bmc-credentials=true` or a valid user name and password.
+	// member's Secret is being deleted, or lacks the label `kubevirt-redfish.io/bmc-credentials=true` or a valid user
+	// name and password.
 	ReasonCredentialsUnusable = "CredentialsUnusable"
 	// ReasonCrossNamespaceReference, with status False, means that a name in `spec.bmc.secretNames` contains a slash. The
 	// Secrets must be in the control plane's own namespace.

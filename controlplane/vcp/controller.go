@@ -55,6 +55,7 @@ type Reconciler struct {
 	// hashCost is the bcrypt cost of BMC passwords. Only tests set it; zero is bcrypt's default.
 	hashCost      int
 	cachedBinding bindingLookup
+	secrets       *secretWatch
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map
 	// propagation maps the UID of a terminating control plane to the garbage collector's finalizer that it had.
@@ -105,6 +106,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	retries := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second, retryAfter)
 	b := builder.ControllerManagedBy(mgr)
 	if err := r.watchServerBindings(mgr, b); err != nil {
+		return err
+	}
+	if err := r.watchSecrets(mgr, b); err != nil {
 		return err
 	}
 	return b.WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
@@ -165,7 +169,7 @@ type scope struct {
 }
 
 // Reconcile implements [reconcile.Reconciler]. An unchanged control plane costs no API calls, except to reread the
-// Secrets in spec.bmc.secretNames and spec.userData.
+// Secrets in spec.bmc.secretNames and spec.userData, and the generated ones while it may not watch them.
 func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	objects, err := hosting.Read(ctx, r.Client, request.NamespacedName)
 	if err != nil {

@@ -29,15 +29,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// logins caches the members' credentials, because tenant Secrets are never watched. They are reread when the spec or
-// annotations change. User-provided Secrets, which are mutable, are also reread after rereadAfter.
+// logins caches the members' credentials, because no cache has the content of their Secrets. Generated Secrets are
+// reread when [secretWatch] reports a change. Those that it does not cover are reread after rereadAfter.
 type logins struct {
 	// entries maps a VM UID to its value in [markers.CredentialsSecret]. Nil revokes it.
-	entries     map[string][]byte
-	failure     error
-	annotations map[string]string
-	// until is the expiry time, if any.
-	until time.Time
+	entries map[string][]byte
+	failure error
+	// versions has the resourceVersion at which each generated Secret was read, by name.
+	versions map[string]string
+	// until is the expiry time, if any. pollAt is a second one, which is set while the watch does not confirm versions.
+	until, pollAt time.Time
 }
 
 // storedCredentials is an entry of [markers.CredentialsSecret].
@@ -56,11 +57,12 @@ func (s *scope) reconcileCredentials(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !s.hasFreshLogins() {
+	if s.checkGeneratedSecrets() == secretsChanged || !s.hasFreshLogins() {
 		s.readLogins(ctx, stored)
+		s.checkGeneratedSecrets()
 	}
-	if !s.logins.until.IsZero() {
-		s.requeueIn(s.logins.until.Sub(s.now))
+	if expiry := s.logins.expiry(); !expiry.IsZero() {
+		s.requeueIn(expiry.Sub(s.now))
 	}
 	// One member's unusable Secret must not delay the other passwords, or the revocation of its own.
 	return errors.Join(s.storeHashes(ctx, stored, s.logins.entries), s.logins.failure)
@@ -74,9 +76,29 @@ func (s *scope) revokeCredentials(ctx context.Context) error {
 	return s.storeHashes(ctx, stored, s.revocations(stored))
 }
 
+// checkGeneratedSecrets asks the watch about them, and polls for as long as it does not have the versions that were read.
+func (s *scope) checkGeneratedSecrets() secretState {
+	l := &s.logins
+	state := s.secrets.compare(s.Namespace, l.versions, s.now)
+	if state == secretsUnchanged {
+		l.pollAt = time.Time{}
+	} else if l.pollAt.IsZero() {
+		l.pollAt = s.now.Add(rereadAfter)
+	}
+	return state
+}
+
+// expiry returns the zero time if the logins do not expire.
+func (l *logins) expiry() time.Time {
+	if l.until.IsZero() || !l.pollAt.IsZero() && l.pollAt.Before(l.until) {
+		return l.pollAt
+	}
+	return l.until
+}
+
 func (s *scope) hasFreshLogins() bool {
 	l := &s.logins
-	if l.entries == nil || !maps.Equal(l.annotations, s.Plane.Annotations) || !l.until.IsZero() && !s.now.Before(l.until) {
+	if expiry := l.expiry(); l.entries == nil || !expiry.IsZero() && !s.now.Before(expiry) {
 		return false
 	}
 	for uid, entry := range l.entries {
@@ -95,7 +117,7 @@ func (s *scope) hasFreshLogins() bool {
 
 // readLogins revokes credentials whose Secret is missing or invalid. A read error keeps the old entry.
 func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
-	l := logins{entries: s.revocations(stored), annotations: s.Plane.Annotations}
+	l := logins{entries: s.revocations(stored), versions: map[string]string{}}
 	for _, m := range s.group.Members {
 		if !s.Controls(m) {
 			continue
@@ -106,11 +128,15 @@ func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
 			known = stored[uid]
 		}
 		entry, err := s.hashEntry(ctx, m.Name, known)
-		if _, definite := errors.AsType[provisionError](err); err != nil && !definite {
+		_, isGone := errors.AsType[creationError](err)
+		if err != nil && !isGone && !needsUser(err) {
 			entry = known
 		}
 		l.entries[uid] = entry
 		l.failure = errors.Join(l.failure, err)
+	}
+	for _, secret := range s.generatedSecrets {
+		l.versions[secret.Name] = secret.ResourceVersion
 	}
 	if l.failure != nil {
 		l.until = s.now.Add(retryAfter)
@@ -146,6 +172,9 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	secret, err := s.ensureSecret(ctx, member)
 	if err != nil {
 		return nil, err
+	}
+	if secret.DeletionTimestamp != nil { // a finalizer must not keep the password valid
+		return nil, unusableSecret(secret.Name, "is being deleted")
 	}
 	login, err := bmc.MemberLogin(secret)
 	if err != nil {
@@ -205,6 +234,11 @@ func (s *scope) secretName(member string) (name string, given bool) {
 	}
 }
 
+// creationError means that a generated Secret does not exist, and that no new one could be created.
+type creationError struct{ error }
+
+func (e creationError) Unwrap() error { return e.error }
+
 func (s *scope) ensureSecret(ctx context.Context, member string) (*corev1.Secret, error) {
 	name, given := s.secretName(member)
 	if strings.Contains(name, "/") {
@@ -217,7 +251,9 @@ func (s *scope) ensureSecret(ctx context.Context, member string) (*corev1.Secret
 		return nil, unusableSecret(name, "not found")
 	case apierrors.IsNotFound(err):
 		secret = s.generateSecret(member, name)
-		err = s.Client.Create(ctx, secret)
+		if err = s.Client.Create(ctx, secret); err != nil {
+			return nil, creationError{err}
+		}
 	case err == nil && !given && !s.isManaged(secret):
 		return nil, nameTaken("Secret", name)
 	}

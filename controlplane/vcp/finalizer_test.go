@@ -64,7 +64,7 @@ func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec
 	p.Reconciler = &Reconciler{
 		Client: p.cluster, Live: p.cluster, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
 		Now:      func() time.Time { return fixture.Started.Add(time.Hour) },
-		hashCost: bcrypt.MinCost,
+		hashCost: bcrypt.MinCost, secrets: idleWatch(),
 	}
 	return p
 }

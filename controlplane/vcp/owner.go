@@ -29,7 +29,7 @@ func (s *scope) reconcileOwners(ctx context.Context) (err error) {
 	}
 	for _, secret := range s.generatedSecrets {
 		if failure := s.ensureOwners(ctx, secret); failure != nil {
-			s.logins.until = s.now // Secrets are not watched: read them again
+			s.logins.until = s.now // only a reconcile that reads the Secret tries again
 			err = errors.Join(err, failure)
 		}
 	}

@@ -35,6 +35,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -42,9 +43,11 @@ import (
 // any other API call panics.
 type fleet struct {
 	*Reconciler
-	objects  []client.Object
-	requests []reconcile.Request
-	calls    int
+	objects []client.Object
+	// generated has the metadata of the members' Secrets.
+	generated []runtime.Object
+	requests  []reconcile.Request
+	calls     int
 	// owners holds the owner references of each namespace's Secrets.
 	owners map[string][]metav1.OwnerReference
 }
@@ -54,12 +57,16 @@ func newFleet(t testing.TB, planes int) *fleet {
 	f := &fleet{Reconciler: &Reconciler{ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}}
 	f.Live = interceptor.NewClient(nil, interceptor.Funcs{Get: func(_ context.Context, _ client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
 		f.calls++
+		o.SetName(key.Name)
+		o.SetResourceVersion("1")
 		o.SetLabels(map[string]string{markers.Cluster: "prod", markers.ManagedBy: markers.Product, markers.Credentials: "true"})
 		o.SetOwnerReferences(f.owners[key.Namespace])
 		o.(*corev1.Secret).Data = map[string][]byte{"username": []byte("root"), "password": []byte("password")}
 		return nil
 	}})
 	f.populate(t, planes)
+	f.secrets = startWatch(t, "", f.generated...).secretWatch
+	poll.Until(t, func() bool { return f.secrets.storeFor("", f.Now()) != nil }, time.Minute, time.Millisecond, "the Secrets are watched")
 	scheme := hosting.Scheme()
 	cached, err := cache.New(&rest.Config{}, cache.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), NewInformer: f.informer})
 	require.NoError(t, err)
@@ -89,6 +96,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 			entry, err = (&scope{Reconciler: f.Reconciler, Objects: o}).hashEntry(t.Context(), vm.Name, entry)
 			require.NoError(t, err)
 			hashes.Data[string(vm.UID)] = entry
+			f.generated = append(f.generated, secretMetadata(o.Namespace, vm.Name+secretSuffix, "1"))
 			disk, volume := vmpolicy.DataVolumes(o.Plane, i)[0], &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: string(vm.UID)}}
 			disk.Status.Phase = cdiv1.Succeeded
 			claim := o.Claims[disk.Name]

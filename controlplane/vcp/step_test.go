@@ -87,7 +87,7 @@ func newEmptyTestEnv(t *testing.T, objects ...client.Object) *testEnv {
 	s.reconciler = &Reconciler{
 		Client: s.client, Live: s.client, Core: core, ServerNamespace: "ours", Recorder: &events.FakeRecorder{Events: s.events},
 		Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(30 * time.Minute) },
-		hashCost: bcrypt.MinCost,
+		hashCost: bcrypt.MinCost, secrets: idleWatch(),
 	}
 	return s
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 )
 
-// userDataCheck caches what is wrong with the members' Secrets, because tenant Secrets are never watched. It has none of
+// userDataCheck caches what is wrong with the members' Secrets, because only generated Secrets are watched. It has none of
 // their content.
 type userDataCheck struct {
 	// secrets is by name.

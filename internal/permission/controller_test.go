@@ -58,6 +58,15 @@ func TestOnlyRequiredPermissionsAreMissed(t *testing.T) {
 	}
 }
 
+func TestControllerStartsWithoutItsWatchOfSecrets(t *testing.T) {
+	needs := newChecker(nil).needs()
+	for _, verb := range []string{"list", "watch"} {
+		require.True(t, PerNamespace(Permission{verb, "", "secrets", ""}))
+		require.NotContains(t, needs, need{Permission{verb, "", "secrets", ""}, ""})
+		require.Contains(t, needs, need{Permission{verb, "", "secrets", "kubevirt-redfish-bmc-credentials"}, "ours"})
+	}
+}
+
 func TestOutageKeepsTheLastResult(t *testing.T) {
 	a := &authorizer{}
 	c := newChecker(a)

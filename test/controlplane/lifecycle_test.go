@@ -264,26 +264,17 @@ func TestCrossNamespaceAndUnlabelledSecretsAreRejected(t *testing.T) {
 	}
 }
 
-func TestPasswordsCanBeChanged(t *testing.T) {
+func TestProvidedPasswordCanBeChanged(t *testing.T) {
 	e := newEnv(t)
 	secret := e.create("{apiVersion: v1, kind: Secret, metadata: {name: custom, labels: {%s: 'true'}}, stringData: {username: root, password: the first}}", markers.Credentials)
-	b, generated := e.startBMC(), e.createPlane("generated", "replicas: 1")
+	b := e.startBMC()
 	e.createPlane("given", "{replicas: 1, bmc: {secretNames: [custom]}}").waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	b.waitStatus(url.UserPassword("root", "the first"), "given-0", http.StatusOK)
 	e.patch(secret, "stringData: {password: the second}")
 
-	generated.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
-	old := b.login("generated-0-bmc")
-	b.waitStatus(old, "generated-0", http.StatusOK)
-	e.remove(get[corev1.Secret](e, "generated-0-bmc"))
-	e.patch(generated.object(), "metadata: {annotations: {rotated: today}}")
-	b.waitStatus(old, "generated-0", http.StatusUnauthorized)
-	b.mustRequest("generated-0", "GET", "")
-
 	b.waitStatus(url.UserPassword("root", "the first"), "given-0", http.StatusUnauthorized)
 	b.waitStatus(url.UserPassword("root", "the second"), "given-0", http.StatusOK)
-	password, _ := old.Password()
-	require.NotRegexp(t, "the first|the second|"+password, e.controller.Log.String())
+	require.NotRegexp(t, "the first|the second", e.controller.Log.String())
 }
 
 // The API server lists validation errors in random order, and each new status message would trigger a retry.

@@ -23,6 +23,7 @@ import (
 // namespacedRequests are what a limited controller may request only in its listed namespaces. NS is the namespace.
 var namespacedRequests = []string{
 	"GET /api/v1/namespaces/NS/secrets/cp-0-bmc",
+	"GET /api/v1/namespaces/NS/secrets",
 	"PATCH /api/v1/namespaces/NS/secrets/cp-0-bmc",
 	"DELETE /api/v1/namespaces/NS/secrets/cp-0-bmc",
 	"PATCH /api/v1/namespaces/NS/pods/any",

@@ -24,6 +24,7 @@ func may(verbs, group, resources string) []permission.Permission {
 var (
 	everything  = may("*", "*", "*")
 	getSecrets  = may("get", "", "secrets")
+	listSecrets = may("list", "", "secrets")
 	patchVMs    = may("patch", kubevirtv1.GroupVersion.Group, "virtualmachines")
 	runImporter = slices.Concat(may("create delete", "", "pods persistentvolumeclaims"), may("patch", "", "persistentvolumeclaims"))
 	openConsole = may("get", kubevirtv1.SubresourceGroupName, "virtualmachineinstances/console virtualmachineinstances/vnc")
@@ -32,7 +33,7 @@ var (
 	// dangerous permissions lead to other accounts or data, and the admission policies do not expect them. The list has
 	// samples of what the legacy role and the roles edit and admin grant.
 	dangerous = slices.Concat(
-		may("list update", "", "secrets"),
+		may("update", "", "secrets"),
 		may("update", "", "configmaps services pods persistentvolumeclaims"),
 		may("create", "", "pods/exec serviceaccounts/token"),
 		may("get", "", "nodes/proxy"),
@@ -60,7 +61,7 @@ func (in *installation) checkDangerous(ctx context.Context, w *install.Workload,
 
 func (in *installation) checkServerScope(ctx context.Context) report {
 	createVMs := may("create", kubevirtv1.GroupVersion.Group, "virtualmachines")
-	if r := in.checkDangerous(ctx, in.server, slices.Concat(dangerous, createBindings, createVMs)); len(r) > 0 {
+	if r := in.checkDangerous(ctx, in.server, slices.Concat(listSecrets, dangerous, createBindings, createVMs)); len(r) > 0 {
 		return r
 	}
 	limits, err := in.serverLimits(ctx)
@@ -174,7 +175,7 @@ func (in *installation) controllerLimit() limit {
 	const component = "add the component manifests/components/controller-namespaces"
 	if listed := in.controllerNamespaces(); len(listed) > 0 {
 		return limit{
-			probes: slices.Concat(getSecrets, patchVMs), because: "although it is limited to " + describeNamespaces(listed),
+			probes: slices.Concat(getSecrets, listSecrets, patchVMs), because: "although it is limited to " + describeNamespaces(listed),
 			applies: func(namespace string) bool { return !slices.Contains(listed, namespace) }, roles: []string{permission.ControllerNamespaceRole},
 			helm: "set controller.namespaces={" + strings.Join(listed, ",") + "}", kustomize: component + " and bind it only in those namespaces",
 		}

@@ -149,6 +149,19 @@ func TestEachExcessGetsOneWarning(t *testing.T) {
 	}
 }
 
+func TestControllerWithoutItsWatchOfSecretsOnlyWarns(t *testing.T) {
+	var shipped rbacv1.ClusterRole
+	must(must(readShipped()).decode(clusterRole, permission.ControllerNamespaceRole, &shipped))
+	for i := range shipped.Rules {
+		shipped.Rules[i].Verbs = slices.DeleteFunc(shipped.Rules[i].Verbs, func(verb string) bool { return verb == "list" || verb == "watch" })
+	}
+	earlier := objects{"ClusterRole /" + permission.ControllerNamespaceRole: "rules: " + string(must(json.Marshal(shipped.Rules)))}
+	found := problems(newCluster(narrow(), earlier).runAll(t))
+	require.Equal(t, []preflight.Check{"controller-rbac"}, checksOf(found))
+	require.Equal(t, warning, found[0].Status)
+	require.Contains(t, found[0].Reason, "list, watch secrets")
+}
+
 func TestBindingOfAGroupIsFoundForBothAccounts(t *testing.T) {
 	found := problems(newCluster(narrow(), objects{
 		"ClusterRole /edit": allows("", "secrets", "list"),

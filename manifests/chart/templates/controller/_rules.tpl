@@ -26,9 +26,11 @@
   resources: [persistentvolumeclaims]
   verbs: [patch, delete]
 # BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
+# list and watch show at once that one of those was deleted. The controller asks only for their metadata, but RBAC cannot
+# enforce that: these verbs allow reading every Secret. Without them, the controller polls.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, create, patch, delete]
+  verbs: [get, list, watch, create, patch, delete]
 # delete is for members that the quorum rule lets go although their PodDisruptionBudget does not, such as guests without
 # an agent. patch adds tolerations to a pending member that two drains wait for, and restores the label by which
 # the PodDisruptionBudget selects a pod. pod-policy.yaml denies other changes.
