@@ -17,8 +17,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -163,7 +163,7 @@ func (s *scope) unusableVolume() (reason, message string) {
 			continue
 		}
 		importer := failedCondition(v, cdiv1.DataVolumeRunning)
-		cause := text.WithoutURLSecrets(cmp.Or(importer.Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
+		cause := imagesource.Scrub(cmp.Or(importer.Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
 		if isSealed(v) && s.Claims[v.Name] == nil {
 			cause = "its PersistentVolumeClaim is gone; restore that, or delete the DataVolume to start from the image"
 		} else if v.Status.Phase == cdiv1.Failed || v.Status.RestartCount > 0 || importer.Reason == "Error" {

@@ -76,7 +76,7 @@ func TestFailedImportShowsItsCauseWithoutSecrets(t *testing.T) {
 	modify(s, rootClaim, func(v *cdiv1.DataVolume) {
 		v.Status.Conditions = []cdiv1.DataVolumeCondition{
 			{Type: cdiv1.DataVolumeBound, Status: corev1.ConditionFalse, Message: "PVC is pending"},
-			{Type: cdiv1.DataVolumeRunning, Status: corev1.ConditionFalse, Reason: "Error", Message: `Get "http://first?token=secret": refused`},
+			{Type: cdiv1.DataVolumeRunning, Status: corev1.ConditionFalse, Reason: "Error", Message: `Get "http://first/secret/a.img?token=secret": refused`},
 		}
 	})
 	s.settle()

@@ -100,7 +100,7 @@ func (env *tenantEnv) readEverything(header http.Header) string {
 	require.Contains(env.t, all.String(), "TaskAborted")
 	for _, uri := range []string{"Systems?$expand=.($levels=2)", "Managers/cp1.node-1?$expand=*($levels=2)", "Systems/cp1.node-1?$select=Boot/HttpBootUri"} {
 		response := env.Send(env.t, header, "GET /redfish/v1/"+uri, nil)
-		require.Contains(env.t, response.Text, "/a.iso", uri)
+		require.Contains(env.t, response.Text, `"http://127.0.0.1:`, uri)
 		all.WriteString(response.Text)
 	}
 	return all.String()
@@ -111,7 +111,7 @@ func (env *tenantEnv) countWithImage(header http.Header, image string) any {
 	return env.Send(env.t, header, "GET /redfish/v1/Systems/cp1.node-1/VirtualMedia?$filter="+filter, nil).Body["Members@odata.count"]
 }
 
-func TestOnlyUsersWhoCanInsertMediaSeeTheQuery(t *testing.T) {
+func TestOnlyUsersWhoCanInsertMediaSeeThePathAndTheQuery(t *testing.T) {
 	t.Parallel()
 	env, server := newImageQueryEnv(t), serveImages(t).URL
 	readStream := recordStream(t, env.Product, BasicHeader(readOnlyUser))
@@ -121,12 +121,14 @@ func TestOnlyUsersWhoCanInsertMediaSeeTheQuery(t *testing.T) {
 	etag := env.Send(t, BasicHeader(Admin), cd, nil).Header.Get("ETag")
 
 	for name, header := range map[string]http.Header{"ReadOnly": BasicHeader(readOnlyUser), "token": bearer(fakeToken("reader"))} {
-		require.Zero(t, strings.Count(env.readEverything(header), imageKey), name)
+		everything := env.readEverything(header)
+		require.Zero(t, strings.Count(everything, imageKey), name)
+		require.Zero(t, strings.Count(everything, "a.iso")+strings.Count(everything, "vanishing"), name)
 		response := env.Send(t, header, cd, nil)
-		require.Equal(t, image, response.Body["Image"], name)
+		require.Equal(t, server, response.Body["Image"], name)
 		require.NotEqual(t, etag, response.Header.Get("ETag"), "%s: the ETag would confirm a guess", name)
 		require.EqualValues(t, 0, env.countWithImage(header, image+imageQuery), name)
-		require.EqualValues(t, 1, env.countWithImage(header, image), name)
+		require.EqualValues(t, 0, env.countWithImage(header, image), name)
 		for _, guess := range []string{imageQuery, "?api_key=wrong"} {
 			patch := env.Send(t, header, "PATCH "+cdURI("cp1.node-1"), map[string]any{"Image": image + guess, "Inserted": false})
 			require.Equal(t, http.StatusForbidden, patch.Status, "%s: %s", name, guess)
