@@ -44,7 +44,7 @@ func TestTheExampleSendsNoPasswordToAWrongCertificate(t *testing.T) {
 			}))
 			images.StartTLS()
 			client := serveRendered(t, tc.values)
-			const insert = "POST /redfish/v1/Systems/demo.worker-0/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia"
+			const insert = "POST /redfish/v1/Systems/demo.blank/VirtualMedia/Cd/Actions/VirtualMedia.InsertMedia"
 			image := images.URL + "/a.iso"
 
 			response := client.Do(t, insert, map[string]any{"Image": image, "UserName": "me", "Password": "s3cret"})
