@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/secretstore"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -30,6 +31,7 @@ type Credentials struct {
 	// lookup returns the cached machine, or nil. Do not call it under trackMu.
 	lookup       func(model.Key) *model.Machine
 	recordDenied func(kubeapi.Permission, string)
+	recordEvent  func(recorder.Event)
 	// declare exposes the VMs for which the controller stores credentials.
 	declare func(map[auth.MachineRef]bool)
 	wake    chan struct{}
@@ -43,6 +45,8 @@ type Credentials struct {
 	mu      sync.Mutex // guards the fields below, and is held during notify
 	secrets map[model.Key]*credentialSecret
 	notify  func([]auth.MachineCredential)
+	// copies are the VMs whose refused login has been reported.
+	copies map[model.Key]credentialRef
 	// dirty is true if a Secret has changed since the last notify.
 	dirty bool
 	// vmsSynced is true once secrets covers all VMs, and synced once they have all been read and published.
@@ -51,8 +55,17 @@ type Credentials struct {
 
 var _ auth.MachineStore = (*Credentials)(nil)
 
-// credentialRef is a VM's UID, empty if the VM does not exist, and the Secret that it refers to.
-type credentialRef struct{ uid, secret string }
+// credentialRef is a VM's reference to a Secret.
+type credentialRef struct {
+	// uid is empty if the VM does not exist.
+	uid string
+	// secret is empty if the VM names none, or has only copied the name from another VM.
+	secret string
+	// refusal explains the latter, if the VM is exposed.
+	refusal string
+}
+
+func (r credentialRef) namesSecret() bool { return r.secret != "" || r.refusal != "" }
 
 // NewCredentials uses the controller's Secret in the namespace, unless that is empty. It makes no requests before Run.
 // A nil clock means time.Now.
@@ -62,7 +75,7 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 	}
 	c := &Credentials{
 		client: client, logger: logger, now: now, lookup: func(model.Key) *model.Machine { return nil },
-		recordDenied: func(kubeapi.Permission, string) {}, wake: make(chan struct{}, 1),
+		recordDenied: func(kubeapi.Permission, string) {}, recordEvent: func(recorder.Event) {}, wake: make(chan struct{}, 1),
 		generated: map[model.Key]map[string]auth.MachineCredential{}, tracked: map[model.Key]credentialRef{},
 		secrets: map[model.Key]*credentialSecret{}, notify: func([]auth.MachineCredential) {}, declare: func(map[auth.MachineRef]bool) {},
 	}
@@ -75,6 +88,7 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 
 func (c *Credentials) attach(b *Backend) {
 	c.lookup, c.recordDenied, c.declare = b.store.Get, b.permissions.RecordDenied, b.declare
+	c.recordEvent = b.recorder.Record
 	if c.controllerSecret != nil {
 		b.informer.MarkIncomplete()
 		c.controllerSecret.OnSynced = b.informer.MarkComplete
@@ -167,13 +181,14 @@ func (c *Credentials) onMachineChange(k model.Key, m *model.Machine) {
 	c.trackMu.Lock()
 	defer c.trackMu.Unlock()
 	old, known := c.tracked[k]
-	if current == old && known || current.secret == "" && !known && c.generated[k] == nil {
+	isRelevant := current.namesSecret() || c.generated[k] != nil
+	if current == old && known || !isRelevant && !known {
 		return
 	}
-	if current.secret == "" && c.generated[k] == nil {
-		delete(c.tracked, k)
-	} else {
+	if isRelevant {
 		c.tracked[k] = current
+	} else {
+		delete(c.tracked, k)
 	}
 	c.wakeUp()
 }
@@ -182,7 +197,13 @@ func credentialRefOf(m *model.Machine) credentialRef {
 	if !m.HasVM() {
 		return credentialRef{}
 	}
-	return credentialRef{m.VM.UID, m.VM.Annotations.Credentials}
+	ref, login := credentialRef{uid: m.VM.UID}, m.Login()
+	if err := login.Check(); err == nil {
+		ref.secret = login.Secret
+	} else if len(m.Chassis) > 0 {
+		ref.refusal = err.Error()
+	}
+	return ref
 }
 
 // snapshot returns the tracked VMs and the generated credentials.
@@ -248,6 +269,7 @@ func (c *Credentials) publishLocked() {
 	c.dirty = false
 	tracked, generated := c.snapshot()
 	c.syncSecrets(tracked)
+	c.reportCopies(tracked)
 	var all []auth.MachineCredential
 	for k, m := range tracked {
 		if m.uid == "" {
@@ -263,6 +285,25 @@ func (c *Credentials) publishLocked() {
 		}
 	}
 	c.notify(all)
+}
+
+// reportCopies says once for each copy why it has no login, because its clients see only that they are refused.
+func (c *Credentials) reportCopies(tracked map[model.Key]credentialRef) {
+	copies := map[model.Key]credentialRef{}
+	for k, ref := range tracked {
+		if ref.refusal == "" {
+			continue
+		}
+		copies[k] = ref
+		if c.copies[k] == ref {
+			continue
+		}
+		c.logger.Warn("a copied VM does not accept its original's login", "namespace", k.Namespace, "system", k.EnhancedID(), "reason", ref.refusal)
+		c.recordEvent(recorder.Event{
+			Namespace: k.Namespace, Name: k.Name, UID: ref.uid, At: c.now(), Reason: "RedfishLoginCopied", Message: ref.refusal, IsWarning: true,
+		})
+	}
+	c.copies = copies
 }
 
 // syncSecrets tracks exactly the Secrets that VMs refer to.

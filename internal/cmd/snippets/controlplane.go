@@ -38,6 +38,8 @@ type ControlPlane struct {
 type machine struct {
 	*members.Member
 	bmc.Login
+	// loginErr is why the VM does not accept the login in the Secret that it names.
+	loginErr error
 }
 
 // Read gets the selected VMs, with one API request for the control plane, one for all workers, up to two per VM and

@@ -91,6 +91,9 @@ func (s *snippet) write(out io.Writer) error {
 
 func (s *snippet) addHost(m *machine) error {
 	if s.HasBMC() && m.Username == "" {
+		if m.loginErr != nil {
+			return m.loginErr
+		}
 		return fmt.Errorf("it has no annotation %s; add one, or use --username and --password-file", markers.Credentials)
 	}
 	if s.SecretsOnly { // nothing else about the VM matters

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -69,7 +70,11 @@ func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selec
 			continue
 		}
 		m := &machine{Member: &members.Member{VM: vm}, Login: s.Login}
-		m.Name, m.BMCSecretName = vm.Name, vm.Annotations[markers.Credentials]
+		m.Name = vm.Name
+		named := record.LoginOf(vm.Namespace, vm.Name, vm.Annotations)
+		if m.loginErr = named.Check(); m.loginErr == nil {
+			m.BMCSecretName = named.Secret
+		}
 		if service != "" {
 			m.Address = bmc.AddressOf(service, vm.Namespace, vm.Name)
 			m.BMCAddress = m.Address.String()

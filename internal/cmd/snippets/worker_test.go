@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -124,6 +125,16 @@ func TestWorkerErrorsSayWhatToChange(t *testing.T) {
 		change(d, d.addWorker())
 		require.ErrorContains(t, d.refusal(t, Options{Kind: "ipi"}), want)
 	}
+}
+
+func TestClonedWorkerDoesNotGetItsOriginalsLogin(t *testing.T) {
+	d := workersOnly(t)
+	d.addWorker().Annotations[record.LoginOwnerAnnotation] = `{"v":1,"vm":"original","secret":"worker-0"}`
+	require.ErrorContains(t, d.refusal(t, Options{Kind: "ipi"}), "kubectl annotate vm worker-0 -n default "+record.LoginOwnerAnnotation+"-")
+	require.Contains(t, field(t, d.snippet(t, Options{Kind: "abi"}), "hosts"), "hostname: worker-0", "it needs no BMC")
+
+	d.Login.Username, d.Login.Password = "installer", "given"
+	require.Contains(t, d.snippet(t, Options{Kind: "ipi"}), `username: "installer"`)
 }
 
 func TestRootDeviceHintsFollowTheVMsOwnDisks(t *testing.T) {

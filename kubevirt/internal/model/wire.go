@@ -50,6 +50,7 @@ type Annotations struct {
 	MediaCd            string      `json:"kubevirt-redfish.io/media-cd"`
 	MediaUSB           string      `json:"kubevirt-redfish.io/media-usb"`
 	Credentials        string      `json:"kubevirt-redfish.io/bmc-credentials"`
+	LoginOwner         string      `json:"kubevirt-redfish.io/bmc-credentials-owner"`
 	Indicator          string      `json:"kubevirt-redfish.io/indicator-led"`
 }
 
@@ -361,6 +362,8 @@ func (a *Annotations) Value(name string) string {
 		return a.BootAction
 	case markers.StoppedRunStrategy:
 		return string(a.StoppedRunStrategy)
+	case record.LoginOwnerAnnotation:
+		return a.LoginOwner
 	case markers.Indicator:
 		return a.Indicator
 	case markers.MediaCd:

@@ -26,6 +26,7 @@ const (
 	InstallerEndRule  Rule = "end of an installer"
 	StaleStrategyRule Rule = "stale run strategy"
 	EFIStoreRule      Rule = "EFI store"
+	LoginOwnerRule    Rule = "owner of the login"
 )
 
 type rule struct {
@@ -47,6 +48,7 @@ var rules = []rule{
 	{InstallerEndRule, installerEndStep},
 	{StaleStrategyRule, staleStrategyStep},
 	{EFIStoreRule, efiStoreStep},
+	{LoginOwnerRule, loginOwnerStep},
 }
 
 // HasWork reports whether any rule may apply to the VM. It is cheap, and false for most VMs.
@@ -56,7 +58,7 @@ func HasWork(m *model.Machine) bool {
 	hasInstaller := a.InstallerBoot != "" || m.Installation().Target != model.NoInstaller
 	hasDeviceState := m.HasBootOrMedia() || m.StatePVC != nil
 	hasOwnState := hasPowerRecord || hasInstaller || hasDeviceState
-	return hasOwnState || !m.LegacySince.IsZero()
+	return hasOwnState || needsLoginOwner(m) || !m.LegacySince.IsZero()
 }
 
 // Input is what the rules depend on besides the machine.

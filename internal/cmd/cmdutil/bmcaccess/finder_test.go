@@ -31,6 +31,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
@@ -162,6 +163,18 @@ func insecure(w *world)         { w.Transport.TLS.InsecureSkipVerify = true }
 func givenLogin(w *world)       { w.Login = Login{Authorization: "Bearer given", Description: "a file"} }
 func genuineURL(w *world)       { w.Service = bmc.Service(w.genuine.URL) }
 
+func copiedSecret(w *world) {
+	ownSecret(w)
+	w.VM.Annotations[record.LoginOwnerAnnotation] = `{"v":1,"vm":"original","secret":"a-bmc"}`
+}
+
+func TestCopyWithoutAnotherLoginIsToldHowToGetOne(t *testing.T) {
+	w := newWorld(t, changes{copiedSecret, func(w *world) { w.denied = append(w.denied, w.installation.Admin.Name) }})
+	_, err := w.readSystem(t)
+	require.ErrorIs(t, err, ErrNoLogin)
+	require.ErrorContains(t, err, "kubectl annotate vm a -n default "+record.LoginOwnerAnnotation+"-")
+}
+
 func TestCredentialsReachOnlyTheInstallation(t *testing.T) {
 	const forwarded = `^using server https://` + serviceHost + `:\d+ \(port-forward\) with `
 	const external = `^using server https://127.0.0.1:\d+ with `
@@ -177,6 +190,7 @@ func TestCredentialsReachOnlyTheInstallation(t *testing.T) {
 		"named namespace":       {changes{noBinding, func(w *world) { w.Namespace = "bmc" }}, adminHeader, forwarded},
 		"own Secret":            {changes{ownSecret}, ownHeader, forwarded + "each VM's own"},
 		"unreadable own Secret": {changes{ownSecret, deny("a-bmc")}, adminHeader, forwarded},
+		"copied own Secret":     {changes{copiedSecret}, adminHeader, forwarded},
 		"given login":           {changes{ownSecret, givenLogin}, "Bearer given", forwarded + "a file"},
 		"token":                 {changes{tokens("{enabled: true}")}, "Bearer of-the-kubeconfig", forwarded + "your Kubernetes token"},
 		"given URL":             {changes{genuineURL}, adminHeader, external},

@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -86,7 +87,11 @@ func (f *Finder) hasNoServer(err error) bool {
 func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {
 	name, rule := t.Status().BMCSecretName, bmc.MemberLogin
 	if name == "" {
-		name, rule = t.VM.Annotations[markers.Credentials], bmc.VMLogin
+		named := record.LoginOf(t.VM.Namespace, t.VM.Name, t.VM.Annotations)
+		if err := named.Check(); err != nil {
+			return Login{}, err
+		}
+		name, rule = named.Secret, bmc.VMLogin
 	}
 	if name == "" {
 		return Login{}, errors.New("the VM has no BMC Secret")
