@@ -190,7 +190,9 @@ authentication:
   - {username: all, password: pw, chassis: ["*"]}
 `
 	path := filepath.Join(t.TempDir(), "config.yaml")
-	warning := "kubevirt-redfish: warning: " + path + ": authentication.users[0].role (line 4): is empty, so the user is ReadOnly\n"
+	warning := "kubevirt-redfish: warning: " + path + ": authentication.users[0].role (line 4): is empty, so the user is ReadOnly\n" +
+		"kubevirt-redfish: warning: " + path + ": authentication.users[2].role (line 6): is not set, so the user all is an Operator " +
+		"and cannot manage the server; set it to Administrator or Operator\n"
 	require.NoError(t, os.WriteFile(path, []byte(content+"system_id_convention: enhanced\n"), 0o600))
 	require.Equal(t, runResult{out: path + ": ok\n", err: warning}, run(t, "", nil, "config", "check", path))
 

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -72,10 +73,6 @@ func (c *Config) account(u *User) (auth.Account, error) {
 	if err != nil {
 		return auth.Account{}, err
 	}
-	role := u.Role
-	if role == "" {
-		role = auth.Administrator
-	}
 	granted := make([]auth.ChassisName, len(u.Chassis))
 	for i, name := range u.Chassis {
 		granted[i] = auth.ChassisName(name)
@@ -83,7 +80,7 @@ func (c *Config) account(u *User) (auth.Account, error) {
 	return auth.Account{
 		Name:     auth.UserName(u.Username),
 		Password: password,
-		Role:     role,
+		Role:     cmp.Or(u.Role, auth.Operator),
 		Grants:   auth.NewGrants(granted...),
 	}, nil
 }

@@ -24,6 +24,23 @@ func login(t *testing.T, c *Config, user, password string) (auth.Principal, erro
 	return authenticator.Authenticate(r)
 }
 
+func TestUserOfAllChassisWithoutARoleIsAnOperatorAndGetsAWarning(t *testing.T) {
+	const user = minimal + "  - {username: all, password: pw-B, %s}\n"
+	for _, chassis := range []string{`["*"]`, `[lab, "*"]`} {
+		c, warnings := loadValid(t, fmt.Sprintf(user, "chassis: "+chassis))
+		p, err := login(t, c, "all", "pw-B")
+		require.NoError(t, err)
+		require.Equal(t, auth.Operator, p.Role)
+		requireWarning(t, "authentication.users[1].role (line 10): is not set, so the user all is an Operator", warnings)
+	}
+	for _, keys := range []string{`chassis: [lab]`, `chassis: ["*"], role: Operator`, `chassis: ["*"], role: Administrator`} {
+		_, warnings := loadValid(t, fmt.Sprintf(user, keys))
+		require.Empty(t, warnings, keys)
+	}
+	_, warnings := loadValid(t, fmt.Sprintf(user, `chassis: ["*"], role: ""`))
+	requireWarning(t, "is empty, so the user is ReadOnly", warnings)
+}
+
 func TestConfiguredUsersLogIn(t *testing.T) {
 	hash, err := auth.HashPassword("hashed-pw")
 	require.NoError(t, err)
@@ -36,7 +53,7 @@ func TestConfiguredUsersLogIn(t *testing.T) {
 		password string
 		want     *auth.Principal
 	}{
-		"admin":      {"pw-A", &auth.Principal{User: "admin", Role: auth.Administrator, Grants: auth.NewGrants("lab")}},
+		"admin":      {"pw-A", &auth.Principal{User: "admin", Role: auth.Operator, Grants: auth.NewGrants("lab")}},
 		"hashed":     {"hashed-pw", &auth.Principal{User: "hashed", Role: auth.Operator, Grants: auth.NewGrants("lab")}},
 		"everything": {"pw-C", &auth.Principal{User: "everything", Role: auth.ReadOnly, Grants: auth.NewGrants(auth.AllChassis)}},
 		"nobody":     {"pw-A", nil},

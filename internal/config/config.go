@@ -134,7 +134,7 @@ type User struct {
 	Username string   `yaml:"username"`
 	Password Password `yaml:"password"`
 	Chassis  []string `yaml:"chassis"`
-	// Role applies to the granted chassis. It is Administrator if omitted; the loader sets an empty one to ReadOnly.
+	// Role applies to the granted chassis. It is Operator if omitted; the loader sets an empty one to ReadOnly.
 	Role auth.Role `yaml:"role"`
 }
 

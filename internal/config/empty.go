@@ -2,6 +2,7 @@ package config
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
@@ -16,10 +17,7 @@ func (d *decoder) checkEmptyValues(c *Config) {
 		d.checkSelector(&c.Chassis[i].VMSelector, fmt.Sprintf("chassis[%d].vm_selector", i))
 	}
 	for i := range c.Authentication.Users {
-		if user, path := &c.Authentication.Users[i], fmt.Sprintf("authentication.users[%d].role", i); user.Role == "" && d.has(path) {
-			user.Role = auth.ReadOnly
-			d.warnEmpty(path, "the user is ReadOnly")
-		}
+		d.checkRole(&c.Authentication.Users[i], fmt.Sprintf("authentication.users[%d].role", i))
 	}
 	d.checkSources(&c.DataVolume.Sources, "datavolume.sources")
 	d.checkSources(&c.Events.Destinations, "events.destinations")
@@ -32,6 +30,22 @@ func (d *decoder) checkEmptyValues(c *Config) {
 	const clientCA = "server.tls.client_ca_file"
 	if tls := &c.Server.TLS; tls.ClientCAFile == "" && (d.has(clientCA) || d.has("server.tls.client_auth") && tls.ClientAuth == ClientAuthRequired) {
 		d.warnings.add(clientCA, "is not set, so clients need no certificate")
+	}
+}
+
+// checkRole also warns of an omitted role where it matters. For named chassis, an Administrator can do no more than an Operator.
+func (d *decoder) checkRole(u *User, path string) {
+	if u.Role != "" {
+		return
+	}
+	if d.has(path) {
+		u.Role = auth.ReadOnly
+		d.warnEmpty(path, "the user is ReadOnly")
+		return
+	}
+	if slices.Contains(u.Chassis, string(auth.AllChassis)) {
+		text := fmt.Sprintf("is not set, so the user %s is an Operator and cannot manage the server; set it to Administrator or Operator", u.Username)
+		d.warnings.append(Problem{Path: path, Text: text, HasNoSecret: true})
 	}
 }
 

@@ -72,7 +72,9 @@ func TestProblemsAreSortedByLine(t *testing.T) {
 func TestEveryKeyInQuotes(t *testing.T) {
 	c, warnings, err := Load(Source{Path: "testdata/quoted.yaml", Strict: true})
 	require.NoError(t, err)
-	require.EqualError(t, warnings, "chassis[1].vm_selector (line 30): is empty, so the chassis has every VM of the namespace")
+	require.Len(t, warnings, 2)
+	require.Equal(t, "chassis[1].vm_selector (line 30): is empty, so the chassis has every VM of the namespace", warnings[0].String())
+	require.Equal(t, "authentication.users[2].role", warnings[1].Path)
 	require.Equal(t, &Config{
 		Server: Server{
 			Host: "::", Port: 9443, TrustedProxies: []string{"10.2.0.0/16"}, TestMode: true,

@@ -13,7 +13,7 @@ import (
 )
 
 func configWithPasswordFile(file string) string {
-	return fmt.Sprintf(`authentication: {users: [{username: admin, password: {file: %q}, chassis: ["*"]}]}`, file)
+	return fmt.Sprintf(`authentication: {users: [{username: admin, password: {file: %q}, role: Administrator, chassis: ["*"]}]}`, file)
 }
 
 func requirePassword(t *testing.T, c *Config, text string) {

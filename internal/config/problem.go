@@ -14,6 +14,8 @@ type Problem struct {
 	// Line starts at 1; 0 is unknown.
 	Line int
 	Text string
+	// HasNoSecret is true if Path and Text are known to quote no part of a password, even if they are about a user.
+	HasNoSecret bool
 }
 
 func (p Problem) String() string {

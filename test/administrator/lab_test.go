@@ -98,7 +98,7 @@ func (a *administrator) logf(format string, args ...any) {
 // startBMC starts the Redfish server, and a web server with an installer.
 func (a *administrator) startBMC() {
 	a.iso = harness.ServeUnsharedImage(a, "installer after=500ms then=reboot")
-	config := harness.File(a, "{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, chassis: ['*']}]}}")
+	config := harness.File(a, "{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, role: Administrator, chassis: ['*']}]}}")
 	kubeconfig := a.newProxy(a.Login(a, productNamespace, "kubevirt-redfish")).kubeconfig
 	a.bmc = harness.Product(a).Serve(a, nil, "--config", config, "--namespace", productNamespace, "--kubeconfig", kubeconfig).URL
 }

@@ -38,7 +38,7 @@ var renderings = map[string]struct {
 		server + " " + container + ".image":                     "registry.example.com/bmc:dev",
 		controller + " " + container + ".args":                  `["controller","--server-role=kubevirt-redfish-members"]`,
 		configFile + " .system_id_convention":                   "enhanced",
-		configFile + " .authentication.users":                   `[{"chassis":["*"],"password":{"file":"/app/admin/password"},"username":"admin"}]`,
+		configFile + " .authentication.users":                   `[{"chassis":["*"],"password":{"file":"/app/admin/password"},"role":"Administrator","username":"admin"}]`,
 		volume(server, "admin", "secret.secretName"):            "kubevirt-redfish-admin",
 		server + " " + container + ".volumeMounts[*].mountPath": "/app/config /app/trusted-ca /app/admin",
 		"ClusterRoleBinding/kubevirt-redfish-reviews":           "absent",

@@ -73,6 +73,12 @@ func (r release) read(t *testing.T, name string) string {
 	return string(data)
 }
 
+// serverConfig returns server.yaml after the step in docs/reference/upgrade-notes.md: an administrator names their role.
+func (r release) serverConfig(t *testing.T) string {
+	t.Helper()
+	return strings.Replace(r.read(t, "server.yaml"), `chassis: ["*"]`, `role: Administrator, chassis: ["*"]`, 1)
+}
+
 // stores reports whether the release writes the annotation with that name, which is without its prefix.
 func (r release) stores(t *testing.T, annotation string) bool {
 	t.Helper()

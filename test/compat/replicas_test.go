@@ -51,7 +51,7 @@ type rollingUpdate struct {
 const rollingUpdateConfig = `
 system_id_convention: enhanced
 chassis: [{name: cp1, namespace: cp1}]
-authentication: {users: [{username: admin, password: admin-password, chassis: ["*"]}]}
+authentication: {users: [{username: admin, password: admin-password, role: Administrator, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
 
 func startRollingUpdate(t *testing.T, released harness.Program, flags ...string) *rollingUpdate {

@@ -15,12 +15,12 @@ import (
 func TestReleasedRoutesAndMetricsAreServed(t *testing.T) {
 	t.Parallel()
 	c := restoreCluster(t, baseline)
-	config := harness.File(t, baseline.read(t, "server.yaml"))
+	config := harness.File(t, baseline.serverConfig(t))
 	server := startServer(t, c, config)
 	client := server.KeepAlive(t)
 
 	// A metric with labels appears on first use: cause a config reload, a denied permission and a rejected reset.
-	require.NoError(t, os.WriteFile(config, []byte(baseline.read(t, "server.yaml")+"kubevirt: {timeout: 20}\n"), 0o600))
+	require.NoError(t, os.WriteFile(config, []byte(baseline.serverConfig(t)+"kubevirt: {timeout: 20}\n"), 0o600))
 	require.NoError(t, c.faults.Inject("resource=virtualmachines/stop deny"))
 	requireResetProtection(t, c, client)
 

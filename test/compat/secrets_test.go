@@ -73,7 +73,7 @@ const refusedURL = "http://127.0.0.1:1/a.iso?sig=" + planted
 
 func (u *secretUse) serve(t *testing.T) {
 	server := harness.Product(t).Serve(t, []string{u.level, "KUBEVIRT_REDFISH_AUTHENTICATION_KUBERNETES_ENABLED=true"},
-		"--config", u.release.path(t, "server.yaml"), "--kubeconfig", u.kubeconfig, "--namespace", "bmc", "--admin-password-secret", "kubevirt-redfish-admin")
+		"--config", harness.File(t, u.release.serverConfig(t)), "--kubeconfig", u.kubeconfig, "--namespace", "bmc", "--admin-password-secret", "kubevirt-redfish-admin")
 	const requests = `
 - object: /apis/kubevirt.io/v1/namespaces/vms/virtualmachines/labelled
   body: {spec: {template: {spec: {volumes: [{name: root, cloudInitNoCloud: {userData: $SECRET}}]}}}}

@@ -3,6 +3,7 @@ package compat
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,7 +17,7 @@ func TestServerResumesFromReleasedObjects(t *testing.T) { forEachRelease(t, chec
 func checkServerResumes(t *testing.T, r release) {
 	c := restoreCluster(t, r)
 	c.serveControllerObjects(t) // for the commands
-	client := startServer(t, c, r.path(t, "server.yaml")).KeepAlive(t)
+	client := startServer(t, c, harness.File(t, r.serverConfig(t))).KeepAlive(t)
 
 	// The server remembers a verified password. Otherwise each scenario's first request would hash it, all at once.
 	step{Request: "GET /Systems", Status: http.StatusOK}.run(t, c, client)
@@ -31,6 +32,24 @@ func checkServerResumes(t *testing.T, r release) {
 	if r.stores(t, "password-source") {
 		t.Run("generated admin password", func(t *testing.T) { requireGeneratedPassword(t, c) })
 	}
+}
+
+// The release's admin had no role, and has created these accounts as an Administrator.
+func TestStoredAccountsKeepTheirRolesWhenTheirCreatorIsAnOperator(t *testing.T) {
+	t.Parallel()
+	const first release = "8442723"
+	c := restoreCluster(t, first)
+	server := startServer(t, c, first.path(t, "server.yaml"))
+	client := server.KeepAlive(t)
+	const steps = `
+- {request: GET /AccountService/Accounts/admin, status: 200, contains: {RoleId: Operator}}
+- {request: POST /AccountService/Accounts, body: {UserName: new, Password: new-password, RoleId: Administrator}, status: 403}
+- {request: GET /AccountService/Accounts/operator, login: "operator:operator-password", status: 200, contains: {RoleId: Operator}}
+- {request: GET /AccountService/Accounts/expired, login: "expired:expired-password", status: 200, contains: {RoleId: Administrator}}`
+	for _, s := range decode[[]step](t, steps) {
+		s.run(t, c, client)
+	}
+	harness.Eventually(t, func() bool { return strings.Contains(server.Log.String(), "the user admin is an Operator") })
 }
 
 func startServer(t *testing.T, c *cluster, config string) harness.Server {
@@ -54,7 +73,7 @@ func requireGeneratedPassword(t *testing.T, c *cluster) {
 	require.NoError(t, err)
 	const text = `
 chassis: [{name: bmc, namespace: bmc}]
-authentication: {users: [{username: admin, password: {file: %q}, chassis: ["*"]}]}`
+authentication: {users: [{username: admin, password: {file: %q}, role: Administrator, chassis: ["*"]}]}`
 	config := harness.File(t, fmt.Sprintf(text, harness.File(t, "")))
 	server := harness.Product(t).Serve(t, nil, "--config", config, "--kubeconfig", c.kubeconfig, "--namespace", "bmc", "--admin-password-secret", secret)
 	server.As("admin", password).Get(t, "/redfish/v1/Systems")

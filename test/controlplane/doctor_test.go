@@ -46,7 +46,7 @@ func (e *env) shell(script string) {
 // installForDoctor completes the lab's installation with a configuration, and with a certificate from a real server.
 func (e *env) installForDoctor() {
 	config := harness.File(e, `{server: {tls: {hosts: [redfish.example.com]}}, chassis: [{name: site, namespace: `+e.namespace+`}],
-  authentication: {users: [{username: admin, password: "correct horse", chassis: ["*"]}]}}`)
+  authentication: {users: [{username: admin, password: "correct horse", role: Administrator, chassis: ["*"]}]}}`)
 	e.Cleanup(func() {
 		e.shell(`kubectl delete --ignore-not-found -n kubevirt-redfish secret/kubevirt-redfish-secret secret/kubevirt-redfish-tls ingress/doctor rolebinding/doctor
 kubectl delete --ignore-not-found clusterrolebinding/doctor

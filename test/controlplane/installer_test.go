@@ -17,7 +17,7 @@ import (
 
 func TestOneObjectAndTwoCommandsInstallAControlPlane(t *testing.T) {
 	e := newEnv(t)
-	const noChassis = "{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, chassis: ['*']}]}}"
+	const noChassis = "{datavolume: {sources: {networks: [127.0.0.0/8]}}, authentication: {users: [{username: admin, password: correct horse, role: Administrator, chassis: ['*']}]}}"
 	b := e.startBMCWith(noChassis)
 	p := e.createPlane("cp", "{cpu: 2, memory: 4Gi, health: {stabilization: 2s}, bmc: {url: '"+b.URL+"'}}")
 	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")

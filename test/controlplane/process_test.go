@@ -155,7 +155,7 @@ func (e *env) startBMC() bmc {
 	e.Helper()
 	return e.startBMCWith(`{system_id_convention: enhanced, chassis: [{name: site, namespace: ` + e.namespace + `, service_account: default}],
   datavolume: {importer_image: kubevirt-redfish, sources: {networks: [127.0.0.0/8]}},
-  authentication: {users: [{username: admin, password: "correct horse", chassis: ["*"]}]}}`)
+  authentication: {users: [{username: admin, password: "correct horse", role: Administrator, chassis: ["*"]}]}}`)
 }
 
 func (e *env) startBMCWith(config string) bmc {

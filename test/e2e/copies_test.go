@@ -67,7 +67,7 @@ func serveBinary(t *testing.T, cluster *sim.Server) *Product {
 	const settings = `
 system_id_convention: enhanced
 chassis: [{name: cp1, namespace: cp1}]
-authentication: {users: [{username: ` + Admin + `, password: ` + Password + `, chassis: ["*"]}]}
+authentication: {users: [{username: ` + Admin + `, password: ` + Password + `, role: Administrator, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
 	server := harness.Product(t).Serve(t, nil, "--config", harness.File(t, string(settings)), "--kubeconfig", simcluster.Kubeconfig(t, cluster))
 	return &Product{URL: server.URL, Log: server.Log, http: server.KeepAlive(t).HTTP}

@@ -19,7 +19,7 @@ chassis:
   - {name: fleet-3, namespace: fleet-3}
 authentication:
   users:
-    - {username: ` + string(Admin) + `, password: ` + Password + `, chassis: ["*"]}
+    - {username: ` + string(Admin) + `, password: ` + Password + `, role: Administrator, chassis: ["*"]}
 datavolume:
   sources: {networks: [127.0.0.1/32]}
 `

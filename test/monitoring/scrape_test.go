@@ -28,7 +28,7 @@ func startSimulator(t *testing.T) *sim.Server {
 
 const serverConfig = `
 chassis: [{name: cp1, namespace: cp1}]
-authentication: {users: [{username: admin, password: admin-password, chassis: ["*"]}]}`
+authentication: {users: [{username: admin, password: admin-password, role: Administrator, chassis: ["*"]}]}`
 
 // scrapeServer returns the metrics of a server that has handled a request and has been denied permissions.
 func scrapeServer(t *testing.T) string {

@@ -15,7 +15,7 @@ import (
 
 // adminConfigYAML adds a service administrator to configYAML.
 func adminConfigYAML(extra string) string {
-	return configYAML("password-A") + "    - {username: admin, password: password-A, chassis: ['*']}\n" + extra
+	return configYAML("password-A") + "    - {username: admin, password: password-A, role: Administrator, chassis: ['*']}\n" + extra
 }
 
 func resetManager(t *testing.T, s harness.Server) {

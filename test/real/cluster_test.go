@@ -45,7 +45,7 @@ chassis:
   - {name: quota, namespace: %s}
   - {name: ca, namespace: %s, datavolume: {cert_config_map: ca}}
 authentication:
-  users: [{username: admin, password: %s, chassis: ["*"]}]
+  users: [{username: admin, password: %s, role: Administrator, chassis: ["*"]}]
 console: {enabled: true} # without the role, until a test binds it
 `
 

@@ -74,13 +74,13 @@ func (in *installation) checkPasswordFiles(ctx context.Context, users []config.U
 	return r
 }
 
-// describeProblem withholds the text of problems that can quote part of a password: syntax errors, and those of users.
+// describeProblem withholds the text of problems that can quote part of a password: syntax errors, and most of those of users.
 func (in *installation) describeProblem(status preflight.Status, p config.Problem, f install.File) result {
 	withheld := fmt.Sprintf("correct %s; for details, which can quote a password, run: %s | kubevirt-redfish config check -", f, f.PrintCommand(in.namespace))
 	switch {
 	case p.Path == "":
 		return status.Because("The configuration is not a single valid YAML mapping.").WithFix(withheld)
-	case strings.HasPrefix(p.Path, "authentication"):
+	case strings.HasPrefix(p.Path, "authentication") && !p.HasNoSecret:
 		return status.Because("The section authentication has a problem in line %d.", p.Line).WithFix(withheld)
 	case strings.HasPrefix(p.Path, "KUBEVIRT_REDFISH_"): // the value may come from a Secret
 		return status.Because("The variable %s has an unusable value.", p.Path).WithFix("correct it in the environment of Deployment " + serverName)

@@ -218,6 +218,10 @@ var faults = map[preflight.Check]map[string]fault{
 		"password as a key": {
 			objects{configKey: configWith("authentication: {users: [{username: a, password: a, " + password + ": 1, chassis: [site]}]}")}, failed, "authentication.*line 1",
 		},
+		"all chassis without a role": {
+			objects{configKey: configWith("authentication: {users: [{username: root, password: " + password + ", chassis: ['*']}]}")},
+			warning, `users\[0\].role.*the user root is an Operator.*Administrator`,
+		},
 		"empty password file": {passwordFile.and(objects{"Secret ~/given": data("password", []byte("\n"))}), failed, "user admin.*key password of Secret given"},
 		"override": {objects{"Secret ~/env": data("port", []byte(password)), serverKey: serverWith(
 			mountedConfig+", env: [{name: KUBEVIRT_REDFISH_SERVER_PORT, valueFrom: {secretKeyRef: {name: env, key: port}}}]", configVolumes)}, failed, "KUBEVIRT_REDFISH_SERVER_PORT"},

@@ -110,7 +110,7 @@ func data(key string, content []byte) string {
 
 func configText(patch string) []byte {
 	return merge(merge([]byte("{}"), `{chassis: [{name: site, namespace: site, vm_selector: {labels: {redfish-enabled: "true"}}}],
-  authentication: {users: [{username: admin, password: `+password+`, chassis: ["*"]}]}}`), patch)
+  authentication: {users: [{username: admin, password: `+password+`, role: Administrator, chassis: ["*"]}]}}`), patch)
 }
 
 func configWith(patch string) string { return data("config.yaml", configText(patch)) }

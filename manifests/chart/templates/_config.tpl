@@ -30,7 +30,7 @@
 {{- define "kubevirt-redfish.users" -}}
 {{- $users := ((.Values.config).authentication).users | default list }}
 {{- if .Values.admin.enabled }}
-  {{- $users = prepend $users (dict "username" "admin" "password" (dict "file" "/app/admin/password") "chassis" (list "*")) }}
+  {{- $users = prepend $users (dict "username" "admin" "password" (dict "file" "/app/admin/password") "role" "Administrator" "chassis" (list "*")) }}
 {{- end }}
 {{- toJson $users }}
 {{- end }}

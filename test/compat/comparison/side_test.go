@@ -59,7 +59,7 @@ spec:
 const serverConfig = `
 system_id_convention: enhanced
 chassis: [{name: vms, namespace: vms}]
-authentication: {users: [{username: admin, password: %s, chassis: ["*"]}]}
+authentication: {users: [{username: admin, password: %s, role: Administrator, chassis: ["*"]}]}
 datavolume: {sources: {networks: [127.0.0.1/32]}}`
 
 // side is one program with its simulator, its image server and a client.

@@ -3,5 +3,5 @@ chassis:
   - {name: lab, namespace: default}
 authentication:
   users:
-    - {username: admin, password: lab-password, chassis: ["*"]}
+    - {username: admin, password: lab-password, role: Administrator, chassis: ["*"]}
 console: {enabled: true}
