@@ -24,9 +24,11 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -317,4 +319,21 @@ func TestGeneratedCredentialsMustMatchTheVM(t *testing.T) {
 	f.onMachineChange(vm.Key, f.machines[vm.Key])
 	f.publish()
 	require.Equal(t, []string{"a"}, f.vmNames())
+}
+
+// The fixture also checks that the admission policy allows the write.
+func TestOwnerOfALoginIsRecordedOnceTheVMIsExposed(t *testing.T) {
+	s := startCluster(t)
+	b, _ := s.startReplica(t)
+	b.patchVM(t, `{"metadata":{"annotations":{"`+markers.Credentials+`":"bmc"}}}`)
+	recorded := b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.LoginOwner != "" })
+	require.False(t, plan.HasWork(recorded))
+
+	b.Expose(auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1", Names: []string{"another"}}}))
+	b.patchVM(t, `{"metadata":{"annotations":{"`+record.LoginOwnerAnnotation+`":null}}}`)
+	hidden := b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.LoginOwner == "" })
+	require.True(t, b.nextStep(t, plan.LoginOwnerRule, hidden).IsEmpty())
+
+	b.Expose(auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}))
+	b.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Annotations.LoginOwner != "" })
 }

@@ -145,7 +145,8 @@ func (s *Store) Expose(exposure *auth.Exposure) {
 		next := *old
 		next.Chassis = nil
 		s.assignChassis(&next, nil)
-		if next.ApplyLegacyState(old, s.Now); !next.LegacySince.IsZero() {
+		isNewlyExposed := len(old.Chassis) == 0 && len(next.Chassis) > 0 // some background work is only for exposed VMs
+		if next.ApplyLegacyState(old, s.Now); isNewlyExposed || !next.LegacySince.IsZero() {
 			s.OnChange(k, &next)
 		}
 		s.machines[k] = &next
