@@ -209,5 +209,7 @@ func TestLoginWorksWhileAnotherToolRemovesItsOwner(t *testing.T) {
 		require.Equal(t, http.StatusOK, env.status("admin", "pw-A", "Systems/cp1.node-0"))
 		env.waitOwner("node-0", `{"v":1,"vm":"node-0","secret":"bmc"}`)
 	}
-	harness.Eventually(t, func() bool { return strings.Contains(env.Log.String(), "keeps reverting a change to the VM; backing off") })
+	harness.Eventually(t, func() bool {
+		return strings.Contains(env.Log.String(), "keeps reverting a change to the VM; backing off")
+	})
 }
