@@ -28,6 +28,9 @@ type CertificateOptions struct {
 	// OnReload, if set, gets nil after a reload, or an error if the new key pair is unusable and the old one stays. A
 	// lasting failure is reported once.
 	OnReload func(error)
+	// OnUnverifiable, if set, gets the error of [Verify] when a stored or mounted chain that fails it comes into use. Such
+	// a chain is served anyway, because clients that pin it or verify nothing depend on the server.
+	OnUnverifiable func(error)
 	// Clients, if set, enables mutual TLS.
 	Clients *ClientCAs
 	// ReadFile reads a PEM file for [FileCertificates]; default os.ReadFile.
@@ -44,6 +47,7 @@ type Certificates struct {
 	generator *generator // nil for FileCertificates
 	clients   *ClientCAs
 	check     func(*x509.Certificate) error
+	warn      func(error)
 	now       func() time.Time
 
 	mu   sync.Mutex // serializes reloads
@@ -78,13 +82,16 @@ func newCertificates(o CertificateOptions) *Certificates {
 	if o.OnReload == nil {
 		o.OnReload = func(error) {}
 	}
+	if o.OnUnverifiable == nil {
+		o.OnUnverifiable = func(error) {}
+	}
 	if o.Now == nil {
 		o.Now = time.Now
 	}
 	if o.Check == nil {
 		o.Check = func(*x509.Certificate) error { return nil }
 	}
-	c := &Certificates{clients: o.Clients, check: o.Check, now: o.Now}
+	c := &Certificates{clients: o.Clients, check: o.Check, warn: o.OnUnverifiable, now: o.Now}
 	c.reload, c.onReload = c.refresh, o.OnReload
 	return c
 }
@@ -111,6 +118,9 @@ func (c *Certificates) setPair(pair Pair) (bool, error) {
 	}
 	if err := c.check(certificate.Leaf); err != nil {
 		return false, err
+	}
+	if err := Verify(certificate.Certificate, c.now()); err != nil {
+		c.warn(err)
 	}
 	c.current.Store(&certificate)
 	c.pair = pair

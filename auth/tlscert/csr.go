@@ -14,7 +14,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 )
 
 // KeyKind is the algorithm and size of a CSR's key.
@@ -33,14 +32,12 @@ const (
 	// maxPending limits outstanding CSRs. One more invalidates the oldest.
 	maxPending     = 4
 	maxChainLength = 10
-	// clockSkew is how far a CA's clock may be ahead.
-	clockSkew = 5 * time.Minute
 )
 
 // ErrGivenCertificate rejects replacing a certificate that comes from files.
 var ErrGivenCertificate = errors.New("certificate is loaded from files")
 
-// CertificateError rejects a replacement certificate. Reason is shown to the client.
+// CertificateError says what is wrong with a certificate chain. Reason is shown to the client.
 type CertificateError struct {
 	Reason string
 	// Malformed means that it could not be parsed.
@@ -103,8 +100,11 @@ func (c *Certificates) Replace(ctx context.Context, chain []byte) error {
 	if err != nil {
 		return err
 	}
-	if err := c.validate(certificates[0]); err != nil {
+	if err := verifyChain(certificates, c.now()); err != nil {
 		return err
+	}
+	if err := c.check(certificates[0]); err != nil {
+		return refuse("The certificate does not fit the configuration: %s.", err)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -145,28 +145,6 @@ func parseChain(chain []byte) ([]*x509.Certificate, error) {
 		return nil, malformed(fmt.Sprintf("The chain has more than %d certificates.", maxChainLength))
 	}
 	return certificates, nil
-}
-
-// validate rejects a certificate that no client would accept.
-func (c *Certificates) validate(leaf *x509.Certificate) error {
-	const minVersion = 3 // the first with alternative names
-	now := c.now()
-	usages := leaf.ExtKeyUsage
-	server := slices.Contains(usages, x509.ExtKeyUsageServerAuth) || slices.Contains(usages, x509.ExtKeyUsageAny)
-	switch {
-	case now.After(leaf.NotAfter):
-		return &CertificateError{Reason: "The certificate expired on " + leaf.NotAfter.UTC().Format(time.RFC3339) + "."}
-	case leaf.NotBefore.After(now.Add(clockSkew)):
-		return &CertificateError{Reason: "The certificate is not valid before " + leaf.NotBefore.UTC().Format(time.RFC3339) + "."}
-	case leaf.Version < minVersion:
-		return &CertificateError{Reason: "The certificate must be X.509 version 3. Have your CA copy the request's extensions."}
-	case !server && len(usages)+len(leaf.UnknownExtKeyUsage) > 0:
-		return &CertificateError{Reason: "The certificate's extended key usage must include server authentication."}
-	}
-	if err := c.check(leaf); err != nil {
-		return &CertificateError{Reason: "The certificate does not fit the configuration: " + err.Error() + "."}
-	}
-	return nil
 }
 
 // replace pairs the chain with its key and removes that key from Pending.

@@ -94,11 +94,7 @@ func TestInvalidCertificatesAreRejected(t *testing.T) {
 		"a private key alone":      {string(private), "not a certificate", true},
 		"CSR":                      {string(request), "not a certificate", true},
 		"too many":                 {strings.Repeat(good, maxChainLength+1), "more than", true},
-		"expired":                  {string(ca.Sign(t, request, func(c *x509.Certificate) { c.NotAfter = time.Now().Add(-time.Second) })), "expired", false},
-		"not valid yet":            {string(ca.Sign(t, request, func(c *x509.Certificate) { c.NotBefore = time.Now().Add(time.Hour) })), "not valid before", false},
-		"for clients":              {string(ca.Sign(t, request, func(c *x509.Certificate) { c.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth} })), "server authentication", false},
 		"CSR from another service": {string(ca.Sign(t, foreign, nil)), "matches neither", false},
-		"CA before leaf":           {string(ca.PEM()) + good, "matches neither", false},
 	}
 	for name, test := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -37,6 +37,22 @@ func NewAuthority(t testing.TB) Authority {
 	return Authority{certificate, key}
 }
 
+// Intermediate returns a CA that a has signed. change, if set, edits the template.
+func (a Authority) Intermediate(t testing.TB, name string, change func(*x509.Certificate)) Authority {
+	t.Helper()
+	key := newKey(t)
+	template := &x509.Certificate{
+		SerialNumber: big.NewInt(4), Subject: pkix.Name{CommonName: name}, NotBefore: a.Certificate.NotBefore, NotAfter: a.Certificate.NotAfter,
+		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign,
+	}
+	if change != nil {
+		change(template)
+	}
+	certificate, err := x509.ParseCertificate(create(t, template, a.Certificate, key.Public(), a.key))
+	require.NoError(t, err)
+	return Authority{certificate, key}
+}
+
 // PEM returns the CA certificate.
 func (a Authority) PEM() []byte { return encode("CERTIFICATE", a.Certificate.Raw) }
 

@@ -15,6 +15,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
@@ -144,7 +145,19 @@ func (in *installation) checkKeyPair(s install.Store, chain, key []byte, names [
 			r = append(r, n.ifMissing.Because("The certificate in %s does not cover %s (%s).", s, n.host, n.usedBy).WithFix(in.nameFix(c, n.host)))
 		}
 	}
+	if len(r) == 0 { // the results above have more specific fixes
+		r = in.checkChain(s, pair.Certificate)
+	}
 	return orPassed(r, "The certificate in %s is valid until %s for %s.", s, c.NotAfter.Format(time.DateOnly), strings.Join(c.names(), ", "))
+}
+
+// checkChain only warns, because a client that has the right intermediate itself, or pins the certificate, still connects.
+func (in *installation) checkChain(s install.Store, chain [][]byte) report {
+	refusal, ok := errors.AsType[*tlscert.CertificateError](tlscert.Verify(chain, in.now))
+	if !ok {
+		return nil
+	}
+	return report{warning.Because("Clients may be unable to verify the certificate in %s. %s", s, refusal.Reason).WithFix("store a corrected chain in " + s.String())}
 }
 
 func (in *installation) checkValidity(c certificate) report {

@@ -305,6 +305,7 @@ var faults = map[preflight.Check]map[string]fault{
 		"expired":             {givenFiles.and(objects{"Secret ~/given": keyPair("our CA", -time.Hour, host)}), failed, "expired on 2029-12-31.*in Secret given"},
 		"expiring":            {objects{tlsKey: keyPair("our CA", 10*24*time.Hour, host)}, warning, "expires on 2030-01-11.*renewed"},
 		"not yet valid":       {objects{tlsKey: keyPair("our CA", 3*year, host)}, failed, "not valid before"},
+		"unrelated CA":        {objects{tlsKey: withUnrelatedCA(host)}, warning, "unable to verify.*Certificate 2 of the chain"},
 		"no key":              {objects{tlsKey: data("tls.key", []byte(password))}, failed, "private key"},
 		"cipher suites":       {objects{configKey: configWith("server: {tls: {cipher_suites: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]}}")}, failed, "must include TLS_ECDHE_ECDSA"},
 		"not stored":          {objects{tlsKey: gone}, warning, "at each start"},

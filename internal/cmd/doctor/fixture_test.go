@@ -154,6 +154,13 @@ func keyPair(issuer string, left time.Duration, names ...string) string {
 	return string(merge([]byte(data("tls.crt", chain)), data("tls.key", key)))
 }
 
+// withUnrelatedCA returns a TLS Secret in which another certificate follows the one for the names.
+func withUnrelatedCA(names ...string) string {
+	chain, key := certificatePEM("our CA", year, names...)
+	other, _ := certificatePEM("another CA", year)
+	return string(merge([]byte(data("tls.crt", append(chain, other...))), data("tls.key", key)))
+}
+
 var apiVersions = map[string]string{
 	"Deployment": "apps/v1", "Route": "route.openshift.io/v1", "Ingress": "networking.k8s.io/v1", "StorageClass": "storage.k8s.io/v1",
 	"KubeVirt": "kubevirt.io/v1", "VirtualMachine": "kubevirt.io/v1", "CDI": "cdi.kubevirt.io/v1beta1", "StorageProfile": "cdi.kubevirt.io/v1beta1",

@@ -47,6 +47,9 @@ func (s *server) startCertificates(ctx context.Context, h *hostingCluster, runni
 		ReadFile: inputfile.ReadPEM,
 		Check:    keyCheck(s.config.Server.TLS.Policy()),
 		OnReload: onReload("TLS certificate reloaded", "failed to reload TLS certificate; keeping the previous one"),
+		OnUnverifiable: func(err error) {
+			s.logger.Warn("clients may be unable to verify the TLS certificate; replace it", "err", err)
+		},
 	}
 	if file := s.config.Server.TLS.ClientCAFile; file != "" {
 		clients, err := tlscert.NewClientCAs(ctx, tlscert.ClientCAOptions{

@@ -88,7 +88,7 @@ function install(uri, ask) {
     el(
       'p',
       {},
-      'The server uses the new certificate for all new connections at once. Clients that do not trust its CA can then no longer connect.',
+      'Put the server’s certificate first. The server uses the new certificate for all new connections at once. Clients that do not trust its CA can then no longer connect.',
     ),
   ];
   return ask({ title: 'Install a certificate', action: 'Install', danger: true }, content, async () => {
