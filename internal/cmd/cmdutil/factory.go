@@ -48,7 +48,7 @@ type Connection struct {
 
 // connection makes no request. The result works until ctx is done.
 func (f Factory) connection(ctx context.Context, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
-	connection, err := f.connect(ctx, cmd, flags)
+	connection, err := f.connect(ctx, flags)
 	if err != nil {
 		return nil, err
 	}
@@ -63,11 +63,11 @@ func namespaceOf(cmd *cobra.Command) string {
 }
 
 // connect returns a client whose requests, including watches, time out after a minute at most.
-func (f Factory) connect(ctx context.Context, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
+func (f Factory) connect(ctx context.Context, flags kubeconfig.Flags) (*Connection, error) {
 	if f.Connect != nil {
 		return f.Connect(ctx, flags)
 	}
-	cluster, err := f.LoadCluster(flags, func(warning string) { Warn(cmd, warning) })
+	cluster, err := f.LoadCluster(flags)
 	if errors.Is(err, kubeconfig.ErrNotFound) {
 		return nil, fmt.Errorf("%w (use --kubeconfig)", err)
 	} else if err != nil {
@@ -110,14 +110,11 @@ func newClient(ctx context.Context, config *rest.Config) (client.WithWatch, erro
 	return client.NewWithWatch(config, client.Options{Scheme: hosting.Scheme(), Mapper: mapper})
 }
 
-// LoadCluster calls warn if the pod's service account wins over $KUBECONFIG.
-func (f Factory) LoadCluster(flags kubeconfig.Flags, warn func(string)) (*kubeconfig.Cluster, error) {
+// LoadCluster is [kubeconfig.Flags.Load] with the program's user agent.
+func (f Factory) LoadCluster(flags kubeconfig.Flags) (*kubeconfig.Cluster, error) {
 	cluster, err := flags.Load(f.Env)
 	if err != nil {
 		return nil, err
-	}
-	if cluster.Warning != "" {
-		warn(cluster.Warning)
 	}
 	cluster.Config.UserAgent = Program + "/" + f.Version
 	return cluster, nil

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 
@@ -39,7 +38,7 @@ func TestDiscoveryEndsWithTheCommand(t *testing.T) {
 			if !interrupts {
 				flags.Timeout = time.Millisecond
 			}
-			c, err := Factory{Env: func(string) (string, bool) { return "", false }}.connect(ctx, &cobra.Command{}, flags)
+			c, err := Factory{Env: func(string) (string, bool) { return "", false }}.connect(ctx, flags)
 			require.NoError(t, err)
 			require.Error(t, c.Client.List(ctx, &corev1.NodeList{}))
 		})

@@ -112,7 +112,8 @@ func (o *options) run(cmd *cobra.Command, factory cmdutil.Factory) error {
 	ctx := cmd.Context()
 	logger, flush := logging.New(cmd.ErrOrStderr(), factory.Env)
 	defer flush()
-	cluster, err := factory.LoadCluster(o.cluster, func(warning string) { logger.Warn(warning) })
+	o.cluster.PreferPod = true
+	cluster, err := factory.LoadCluster(o.cluster)
 	if err != nil {
 		return fmt.Errorf("%w (use --kubeconfig)", err)
 	}

@@ -57,7 +57,9 @@ func (s *server) newHostingCluster(ctx context.Context) (*hostingCluster, error)
 		return s.newSimulatedCluster(ctx)
 	}
 	h := &hostingCluster{proxyEnv: importerProxyEnv(s.Env), close: func() {}}
-	cluster, err := s.LoadCluster(s.options.Cluster, func(text string) { s.logger.Warn(text) })
+	flags := s.options.Cluster
+	flags.PreferPod = true
+	cluster, err := s.LoadCluster(flags)
 	if errors.Is(err, kubeconfig.ErrNotFound) {
 		return nil, fmt.Errorf("%w (use --kubeconfig, or --simulate to try without one)", err)
 	} else if err != nil {

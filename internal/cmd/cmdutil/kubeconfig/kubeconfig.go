@@ -30,12 +30,16 @@ type Flags struct {
 	Groups []string
 	// Timeout is the command's --timeout, or 0. [Flags.AddTo] does not register it.
 	Timeout time.Duration
+	// PreferPod puts the pod's service account before $KUBECONFIG and ~/.kube/config. It is for the server and the
+	// controller, which belong to the cluster that runs them.
+	PreferPod bool
 }
 
 // AddTo registers --kubeconfig, --context, --as and --as-group.
 func (f *Flags) AddTo(flags *pflag.FlagSet) {
 	flags.StringVar(&f.Path, "kubeconfig", "",
-		"Use this kubeconfig `FILE`. The default is the service account in a pod, and $KUBECONFIG or ~/.kube/config elsewhere.")
+		"Use this kubeconfig `FILE`. The default is $KUBECONFIG or ~/.kube/config, or else the pod's service account."+
+			" serve and controller prefer the service account.")
 	flags.StringVar(&f.Context, "context", "", "Use the kubeconfig context with this `NAME` instead of the current one.")
 	flags.StringVar(&f.User, "as", "", "Impersonate this Kubernetes `USER`.")
 	flags.StringArrayVar(&f.Groups, "as-group", nil, "Impersonate this Kubernetes `GROUP`. You can repeat the flag.")
@@ -46,8 +50,10 @@ func (f *Flags) loader() clientcmd.ClientConfig {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = f.Path
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, &clientcmd.ConfigOverrides{
-		CurrentContext: f.Context,
-		AuthInfo:       clientcmdapi.AuthInfo{Impersonate: f.User, ImpersonateGroups: f.Groups},
+		// Without a default server, the loader ignores the namespace of a context that has no cluster.
+		ClusterDefaults: clientcmd.ClusterDefaults,
+		CurrentContext:  f.Context,
+		AuthInfo:        clientcmdapi.AuthInfo{Impersonate: f.User, ImpersonateGroups: f.Groups},
 	})
 }
 
@@ -69,28 +75,27 @@ type Cluster struct {
 	Namespace string
 	// InPod reports that Config is the pod's service account.
 	InPod bool
-	// Warning is set if $KUBECONFIG was ignored.
-	Warning string
 }
 
-// Load uses the pod's service account unless Path or Context is set. Otherwise it reads the kubeconfig as kubectl does.
+// Load chooses the cluster as kubectl does: the pod's service account is used only if the kubeconfig selects no server.
+// Unlike kubectl, it never falls back on localhost:8080, nor on the pod's cluster if Path or Context is set.
 func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 	if f.User == "" && len(f.Groups) > 0 {
 		return nil, errors.New("--as-group requires --as")
 	}
-	loader := f.loader()
-	namespace, _, _ := loader.Namespace() // a pod needs no valid kubeconfig
-	c := &Cluster{Namespace: cmp.Or(namespace, metav1.NamespaceDefault)}
-	path, _ := env(clientcmd.RecommendedConfigPathEnvVar)
-	var err error
-	if c.Config, err = inClusterConfig(); err == nil && f.Path == "" && f.Context == "" {
-		c.InPod, c.Config.Impersonate = true, rest.ImpersonationConfig{UserName: f.User, Groups: f.Groups}
-		if path != "" {
-			c.Warning = `$KUBECONFIG is ignored in a pod; to use it, pass --kubeconfig "$KUBECONFIG" or --context`
+	if f.PreferPod {
+		if pod := f.fromPod(); pod != nil {
+			return pod, nil
 		}
-		return c, nil
 	}
-	switch err := c.read(loader, f.Context); {
+	c, err := f.fromKubeconfig()
+	if _, hasNoServer := errors.AsType[noServerError](err); hasNoServer {
+		if pod := f.fromPod(); pod != nil {
+			return pod, nil
+		}
+	}
+	path, _ := env(clientcmd.RecommendedConfigPathEnvVar)
+	switch {
 	case err == nil:
 		return c, nil
 	case f.Path != "":
@@ -104,27 +109,50 @@ func (f *Flags) Load(env func(string) (string, bool)) (*Cluster, error) {
 	}
 }
 
-var errEmpty = errors.New("the kubeconfig is missing or empty")
+// fromPod returns nil outside a pod, or if the flags ask for a kubeconfig. It replaces client-go's own fallback, which
+// drops --as and does not tell that it was taken.
+func (f *Flags) fromPod() *Cluster {
+	config, err := inClusterConfig()
+	if err != nil || f.Path != "" || f.Context != "" {
+		return nil
+	}
+	config.Impersonate = rest.ImpersonationConfig{UserName: f.User, Groups: f.Groups}
+	namespace, _, _ := f.loader().Namespace() // a pod needs no valid kubeconfig
+	return &Cluster{Config: config, Namespace: cmp.Or(namespace, metav1.NamespaceDefault), InPod: true}
+}
 
-// read requires a context with a server. Without one, the loader would fall back to localhost:8080 or the pod's cluster.
-func (c *Cluster) read(loader clientcmd.ClientConfig, context string) error {
+// noServerError means that the kubeconfig is valid, but selects no server.
+type noServerError string
+
+func (e noServerError) Error() string { return string(e) }
+
+const errEmpty = noServerError("the kubeconfig is missing or empty")
+
+// fromKubeconfig requires a context with a server. Without one, the loader would fall back on localhost:8080 or the pod's cluster.
+func (f *Flags) fromKubeconfig() (*Cluster, error) {
+	loader := f.loader()
 	file, err := loader.RawConfig()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	c.Context = cmp.Or(context, file.CurrentContext)
+	c := &Cluster{Context: cmp.Or(f.Context, file.CurrentContext)}
 	switch selected := file.Contexts[c.Context]; {
-	case len(file.Contexts) == 0 && len(file.Clusters) == 0:
-		return errEmpty
+	case len(file.Contexts) == 0 && len(file.Clusters) == 0 && file.CurrentContext == "":
+		return nil, errEmpty
 	case c.Context == "":
-		return errors.New("no current context is set; use --context")
+		return nil, noServerError("no current context is set; use --context")
 	case selected == nil:
-		return fmt.Errorf("context %q does not exist", c.Context)
-	case file.Clusters[selected.Cluster] == nil || file.Clusters[selected.Cluster].Server == "":
-		return fmt.Errorf("context %q has no server", c.Context)
+		return nil, fmt.Errorf("context %q does not exist", c.Context)
+	case file.Clusters[selected.Cluster] == nil:
+		return nil, noServerError(fmt.Sprintf("context %q has no server", c.Context))
+	case file.Clusters[selected.Cluster].Server == "":
+		return nil, fmt.Errorf("cluster %q has no server", selected.Cluster)
 	}
-	c.Config, err = loader.ClientConfig()
-	return err
+	if c.Config, err = loader.ClientConfig(); err != nil {
+		return nil, err
+	}
+	c.Namespace, _, err = loader.Namespace()
+	return c, err
 }
 
 // String names the API server, without credentials, and how it was chosen.
