@@ -46,6 +46,7 @@ type Client struct {
 
 	service       Service
 	authorization string
+	sessionToken  string
 	transport     *http.Transport
 }
 
@@ -144,6 +145,9 @@ func (c *Client) newRequest(ctx context.Context, method string, target *url.URL,
 }
 
 func (c *Client) header() http.Header {
+	if c.sessionToken != "" {
+		return http.Header{TokenHeader: {c.sessionToken}}
+	}
 	if c.authorization == "" {
 		return http.Header{}
 	}

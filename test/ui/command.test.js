@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { assertAccessible } from './accessibility.js';
 import { expectSerial } from './console-page.js';
 import { eventually, openPage, password, startServer } from './harness.js';
@@ -19,7 +20,8 @@ import { heading, link, power } from './page.js';
 async function startCommand(t, url) {
   const dir = mkdtempSync(join(tmpdir(), 'kubevirt-redfish-ui-'));
   writeFileSync(join(dir, 'browser'), '#!/bin/sh\n{ echo "$@"; env; } > next; mv next opened\n', { mode: 0o700 });
-  const env = { HOME: dir, PATH: process.env.PATH, BROWSER: './browser', KUBEVIRT_REDFISH_PASSWORD: password };
+  const { PATH } = process.env;
+  const env = { HOME: dir, TMPDIR: dir, PATH, BROWSER: './browser', KUBEVIRT_REDFISH_PASSWORD: password };
   const args = ['ui', 'vm/node-0', '-n', 'cp1', '-v', `--bmc-url=${url}`, '--insecure', '--username=operator'];
   const command = spawn(process.env.KUBEVIRT_REDFISH ?? '', args, { cwd: dir, env });
   const ended = Promise.all([text(command.stdout), text(command.stderr), once(command, 'close')]);
@@ -28,16 +30,18 @@ async function startCommand(t, url) {
     rmSync(dir, { recursive: true });
   });
   const opened = await eventually(async () => readFileSync(join(dir, 'opened'), 'utf8'));
-  return { command, ended, opened, address: opened.split('\n')[0] };
+  const [file] = opened.split('\n');
+  const [, address] = readFileSync(file, 'utf8').match(/href="(.*?)"/) ?? [];
+  return { command, ended, opened, file, address };
 }
 
 test('the link logs in once, consoles work through the proxy, and Ctrl-C logs out', async (t) => {
   const server = await startServer();
-  const { command, ended, opened, address } = await startCommand(t, server.url);
+  const { command, ended, opened, file, address } = await startCommand(t, server.url);
   const proxy = { ...server, url: new URL(address).origin };
 
   const page = await openPage(t, proxy);
-  await page.goto(address);
+  await page.goto(pathToFileURL(file).href, { waitUntil: 'commit' });
   await power(page, 'On').waitFor();
   await page.getByText(`redfish-virtualmedia+${server.url}/`).waitFor();
   await link(page, 'Serial').click();

@@ -19,10 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
-const (
-	headerTimeout = time.Minute
-	logoutTimeout = 10 * time.Second
-)
+const headerTimeout = time.Minute
 
 type uiFlags struct {
 	factory   cmdutil.Factory
@@ -37,8 +34,10 @@ name a VM, the UI opens on that VM's page.
 
 The command forwards a local port to the server, and opens a link in $BROWSER or
 your default browser. The link logs you in, so it works only once and only for
-two minutes. Leave the command running while you use the UI, and press Ctrl-C to
-log out.`
+two minutes. The browser gets it through a temporary file that only you can read.
+If the browser cannot open that file, paste the link that the command prints.
+
+Leave the command running while you use the UI, and press Ctrl-C to log out.`
 
 // NewCommand returns the command ui.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
@@ -78,7 +77,7 @@ func (f *uiFlags) validate(cmd *cobra.Command, args []string) (err error) {
 	return f.bmc.ValidateWithEnvironment(f.factory, cmd)
 }
 
-func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (err error) {
 	if !signal.Ignored(syscall.SIGHUP) { // closing the terminal logs out, except under nohup
 		var stop context.CancelFunc
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
@@ -95,7 +94,9 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 	} else if err != nil {
 		return err
 	}
-	defer logOut(ctx, cmd, d.client, session)
+	opened := &sessions{client: d.client}
+	opened.add(session)
+	defer func() { err = errors.Join(err, opened.endAll(ctx)) }()
 	if !f.vms.IsSet() {
 		// A user who must change the password can read nothing yet, and the page asks for a new one.
 		if err := d.tolerateReadOnly(bmcaccess.VerifyServer(ctx, d.client)); err != nil && !bmc.HasStatus(err, http.StatusForbidden) {
@@ -105,7 +106,8 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 	if d.refusal != nil {
 		cmdutil.Warn(cmd, d.refusal.Error())
 	}
-	return f.serve(ctx, cmd, d, newLogin(session, d.page))
+	login := newLogin(session, d.page)
+	return f.serve(ctx, cmd, newHandler(d, login, opened), login)
 }
 
 // destination is the server to which the command leads the browser.
@@ -144,7 +146,6 @@ func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 		return nil, err
 	}
 	d := &destination{client: access.NewClient(), page: ui.Path + "#/systems/" + url.PathEscape(access.Address.SystemID)}
-	d.client.BeforeChange = nil // logging out must work after the VM is gone
 	if err := d.tolerateReadOnly(access.Verify(ctx, d.client)); err != nil {
 		d.client.CloseIdleConnections()
 		return nil, fmt.Errorf("VM %s: %w", targets[0].VM.Name, err)
@@ -153,35 +154,31 @@ func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 }
 
 // serve returns when ctx is done.
-func (f *uiFlags) serve(ctx context.Context, cmd *cobra.Command, d *destination, login *login) error {
+func (f *uiFlags) serve(ctx context.Context, cmd *cobra.Command, handler http.Handler, login *login) error {
 	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", fmt.Sprint("127.0.0.1:", f.port))
 	if err != nil {
 		return fmt.Errorf("%w (see --port)", err)
 	}
 	server := &http.Server{
-		Handler: newHandler(d, login), ReadHeaderTimeout: headerTimeout,
+		Handler: handler, ReadHeaderTimeout: headerTimeout,
 		BaseContext: func(net.Listener) context.Context { return ctx },
 	}
 	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
 	link := login.link(listener.Addr())
 	cmd.PrintErrf("%s: this link logs in once, within two minutes; press Ctrl-C to log out\n", cmdutil.Program)
+	if !f.noBrowser { // a sandboxed browser fails without telling the command
+		cmd.PrintErrf("%s: if the browser does not show the web UI, paste the link into its address bar\n", cmdutil.Program)
+	}
 	_, _ = fmt.Fprintln(cmd.OutOrStdout(), link)
 	if !f.noBrowser {
-		if err := openBrowser(ctx, f.factory.Env, link); err != nil {
-			cmdutil.Warn(cmd, "failed to start a browser, so open the link yourself: "+err.Error())
+		if removeFile, err := openLink(ctx, f.factory.Env, link); err != nil {
+			cmdutil.Warn(cmd, "failed to start a browser, so paste the link into one: "+err.Error())
+		} else {
+			defer removeFile()
 		}
 	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
 	return nil
-}
-
-func logOut(ctx context.Context, cmd *cobra.Command, client *bmc.Client, session bmc.Session) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), logoutTimeout)
-	defer cancel()
-	err := client.Send(ctx, http.MethodDelete, session.Path, nil, nil)
-	if err != nil && !bmc.HasStatus(err, http.StatusNotFound) {
-		cmdutil.Warn(cmd, "failed to log out, so the session may last until it times out: "+err.Error())
-	}
 }

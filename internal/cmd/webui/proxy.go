@@ -7,17 +7,16 @@ import (
 	"net/http"
 	"net/http/httputil"
 	"net/url"
-	"path"
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 )
 
-func newHandler(d *destination, login *login) http.Handler {
+func newHandler(d *destination, login *login, opened *sessions) http.Handler {
 	mux := http.NewServeMux()
 	login.addTo(mux)
-	mux.Handle("/", newProxy(d.client))
+	mux.Handle("/", opened.finishLogins(newProxy(d.client, opened)))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// Another site can make its own name resolve to 127.0.0.1.
 		if host := (&url.URL{Host: r.Host}).Hostname(); host != "127.0.0.1" && host != "localhost" {
@@ -34,16 +33,17 @@ func newHandler(d *destination, login *login) http.Handler {
 
 // isChange is true for a console too, as it is for [bmc.Client], but not for logging in or out.
 func isChange(r *http.Request) bool {
-	isLogin := r.URL.Path == "/login/" || strings.HasPrefix(path.Clean(r.URL.Path), bmc.ServiceRoot+"SessionService/Sessions")
+	isLogin := r.URL.Path == "/login/" || isSessionRequest(r)
 	isRead := r.Method == http.MethodGet && r.Header.Get("Upgrade") == ""
 	return !isLogin && !isRead
 }
 
-func newProxy(client *bmc.Client) http.Handler {
+func newProxy(client *bmc.Client, opened *sessions) http.Handler {
 	return &httputil.ReverseProxy{
-		Transport:    client.Transport(),
-		ErrorLog:     log.New(io.Discard, "", 0), // the page reports a failure
-		ErrorHandler: explainFailure,
+		Transport:      client.Transport(),
+		ErrorLog:       log.New(io.Discard, "", 0), // the page reports a failure
+		ErrorHandler:   explainFailure,
+		ModifyResponse: opened.observe,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(client.Service().URL(""))
 			if r.In.Header.Get("Origin") == "http://"+r.In.Host { // the server must still see any other origin as foreign

@@ -21,7 +21,7 @@ func TestProxyExplainsWhyItCannotReachTheServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			get := func(path string) []byte {
 				response := httptest.NewRecorder()
-				newProxy(bmc.NewClient(bmc.Service(tc.url), "", bmc.Transport{})).ServeHTTP(response, httptest.NewRequest(http.MethodGet, path, nil))
+				newProxy(bmc.NewClient(bmc.Service(tc.url), "", bmc.Transport{}), new(sessions)).ServeHTTP(response, httptest.NewRequest(http.MethodGet, path, nil))
 				require.Equal(t, http.StatusBadGateway, response.Code)
 				return response.Body.Bytes()
 			}
