@@ -196,6 +196,16 @@ func (s *Service) unsubscribe(ctx context.Context, user auth.UserName) error {
 	})
 }
 
+// keepsSubscriptions is also true for a configured user of all chassis who lacks only the role. That may be a forgotten line
+// in a file, so the subscriptions wait for it, without deliveries.
+func (s *Service) keepsSubscriptions(user auth.UserName) bool {
+	if _, allowed := s.authorizeSubscriber(user); allowed {
+		return true
+	}
+	account, known := s.Accounts.Find(user)
+	return known && account.Configured && account.Grants.All()
+}
+
 // reapOrphans deletes the subscriptions of users who are no longer authorized.
 func (s *Service) reapOrphans(ctx context.Context) {
 	ticker := time.NewTicker(reapAfter * s.RetryInterval)
@@ -209,7 +219,7 @@ func (s *Service) reapOrphans(ctx context.Context) {
 		}
 		orphans := map[SubscriptionID]bool{}
 		for _, sub := range s.hub.list() {
-			if _, allowed := s.authorizeSubscriber(sub.User); allowed || sub.isStream() {
+			if sub.isStream() || s.keepsSubscriptions(sub.User) {
 				continue
 			}
 			if orphans[sub.ID] = true; previous[sub.ID] {

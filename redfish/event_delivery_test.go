@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -276,6 +277,27 @@ func TestSubscriptionEndsWhenAccessIsRevoked(t *testing.T) {
 			require.Empty(t, s.deliveries)
 		})
 	}
+}
+
+// That is how a user without a role comes out of an upgrade.
+func TestSubscriptionWaitsWhileItsConfiguredOwnerIsAnOperator(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newPushEnv(t)
+		uri := s.subscribe(t, "")
+		setRole := func(role auth.Role) {
+			admin := auth.Account{Name: "admin", Password: passwordHash(), Role: role, Grants: auth.NewGrants(auth.AllChassis)}
+			require.NoError(t, s.opts.Accounts.Configure([]auth.Account{admin}))
+		}
+		setRole(auth.Operator)
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
+		time.Sleep(time.Minute)
+		require.Empty(t, s.deliveries)
+
+		setRole(auth.Administrator)
+		require.Equal(t, http.StatusOK, serve(s, get("admin", uri)).Code)
+		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
+		s.nextDelivery(t)
+	})
 }
 
 func TestSubscriptionDoesNotReturnWithItsAccount(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -50,7 +51,7 @@ func isSafeLogLine(line string) bool {
 	return isAboveDebug && !hasObject && !mayQuotePassword
 }
 
-// redact returns a value as YAML, without the logins and queries of the URLs in it.
+// redact returns a value as YAML, with only the scheme and host of the URLs in it. The key to an ISO may be in its path.
 func redact(value any) ([]byte, error) {
 	encoded, err := json.Marshal(value)
 	if err != nil {
@@ -68,7 +69,7 @@ func redactTree(node any) any {
 	case string:
 		var lines []string
 		for line := range strings.SplitSeq(node, "\n") {
-			lines = append(lines, text.Printable(text.WithoutURLSecrets(line)))
+			lines = append(lines, text.Printable(imagesource.Scrub(line)))
 		}
 		return strings.Join(lines, "\n")
 	case []any:

@@ -20,3 +20,9 @@ created by main.start in goroutine 7
 	const debug = `{"level":"DEBUG","msg":"Response Body"}` + "\n"
 	require.Equal(t, withheldLines+kept+withheldLines, redactLog(debug+debug+kept+debug))
 }
+
+func TestReportKeepsOnlyTheHostOfAnImageURL(t *testing.T) {
+	report, err := redact(map[string]string{"media-cd": `{"image":"https://img.example.test/byapikey/s3cret/live.iso","state":"ready"}`})
+	require.NoError(t, err)
+	require.Contains(t, string(report), `{"image":"https://img.example.test","state":"ready"}`)
+}
