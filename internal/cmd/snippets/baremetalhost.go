@@ -59,10 +59,11 @@ type bareMetalHostBMC struct {
 	Address         quoted `yaml:"address"`
 	CredentialsName quoted `yaml:"credentialsName"`
 	Insecure        bool   `yaml:"disableCertificateVerification"`
+	InsecureNote    lineComment
 }
 
 func (s *snippet) bareMetalHostBMC(h *host) bareMetalHostBMC {
-	return bareMetalHostBMC{Address: quoted(h.BMCAddress), CredentialsName: quoted(h.credentialsName()), Insecure: s.Insecure}
+	return bareMetalHostBMC{Address: quoted(h.BMCAddress), CredentialsName: quoted(h.credentialsName()), Insecure: s.Insecure, InsecureNote: s.insecureNote()}
 }
 
 // bareMetalHost is online even for a spare, because applying false again would stop the worker once it is claimed.

@@ -54,6 +54,14 @@ func (s *snippet) caHeader() []string {
 	}
 }
 
+// insecureNote tells a later reader of the file why the BMC is not verified.
+func (s *snippet) insecureNote() lineComment {
+	if !s.Insecure {
+		return ""
+	}
+	return "from --insecure, for an Ironic that cannot be given the BMC's CA"
+}
+
 var separatorLine = regexp.MustCompile(`(?m)^---\n`)
 
 // updateSecrets returns the generated text with one Secret for each host in the directory. The selected hosts get their

@@ -139,9 +139,10 @@ type platformHost struct {
 }
 
 type platformBMC struct {
-	Address     quoted      `yaml:"address"`
-	Credentials credentials `yaml:",inline"`
-	Insecure    bool        `yaml:"disableCertificateVerification"`
+	Address      quoted      `yaml:"address"`
+	Credentials  credentials `yaml:",inline"`
+	Insecure     bool        `yaml:"disableCertificateVerification"`
+	InsecureNote lineComment
 }
 
 func (s *snippet) platformHosts() (p platformHosts) {
@@ -154,7 +155,7 @@ func (s *snippet) platformHosts() (p platformHosts) {
 			Name:          quoted(h.Name),
 			Role:          h.Role,
 			Boot:          h.bootFields(),
-			BMC:           platformBMC{Address: quoted(h.BMCAddress), Credentials: h.credentials(), Insecure: s.Insecure},
+			BMC:           platformBMC{Address: quoted(h.BMCAddress), Credentials: h.credentials(), Insecure: s.Insecure, InsecureNote: s.insecureNote()},
 			NetworkConfig: s.nmState(h),
 		})
 	}

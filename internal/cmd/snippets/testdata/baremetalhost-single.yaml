@@ -28,4 +28,4 @@ spec:
   bmc:
     address: "redfish-virtualmedia+https://[2001:db8::1]:8443/redfish/v1/Systems/default.prod-0"
     credentialsName: "prod-0-bmc-secret"
-    disableCertificateVerification: true
+    disableCertificateVerification: true # from --insecure, for an Ironic that cannot be given the BMC's CA
