@@ -108,7 +108,7 @@ func TestRequestsMigrateLegacyStateImmediately(t *testing.T) {
 			return err
 		},
 		"eject":  func(m redfish.Machine) error { return m.EjectMedia(t.Context(), redfish.MediaCd, nil) },
-		"verify": func(m redfish.Machine) error { return m.VerifyMedia(t.Context(), redfish.MediaCd, false) },
+		"verify": func(m redfish.Machine) error { return m.VerifyMedia(t.Context(), redfish.MediaCd, new(false)) },
 		"insert": func(m redfish.Machine) error {
 			_, err := m.InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: modeltest.ImageURL})
 			return err

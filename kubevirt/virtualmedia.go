@@ -77,7 +77,7 @@ func (s *system) EjectMedia(ctx context.Context, device redfish.MediaID, accepte
 }
 
 // VerifyMedia implements [redfish.Machine].
-func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify bool) error {
+func (s *system) VerifyMedia(ctx context.Context, device redfish.MediaID, verify *bool) error {
 	m, err := s.beginChange(ctx)
 	if err != nil {
 		return err

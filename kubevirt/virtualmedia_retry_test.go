@@ -84,7 +84,7 @@ func TestRetryKeepsTheVerificationThatAClientAskedFor(t *testing.T) {
 	b.selectCD(t)
 	b.failImport(t, redfish.MediaCd, redfish.Medium{Image: images.URL + "/a.iso", Verify: new(true)})
 	require.ErrorContains(t, b.tryReset(t, "node-1", redfish.ResetOn), "not signed by a trusted CA")
-	require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, false))
+	require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, new(false)))
 	b.resetVM(t, "node-1", redfish.ResetOn)
 	b.waitFor(t, "node-1", runsWithCD)
 }

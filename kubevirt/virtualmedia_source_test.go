@@ -289,7 +289,7 @@ func TestVerifySettingPersistsPerDevice(t *testing.T) {
 	images := startTLSImageServer(t)
 	b, _ := s.startReplicaWith(t, loopbackMedia)
 	verify := func(verify bool) {
-		require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, verify))
+		require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, &verify))
 		require.Equal(t, verify, b.virtualMedia(t, "node-1", redfish.MediaCd).Verify)
 		s.requireWrites(t, "PATCH virtualmachines")
 	}
@@ -408,6 +408,8 @@ func TestRepeatedInsertNeedsNoPassword(t *testing.T) {
 		require.NoError(t, err)
 		b.waitFor(t, "node-1", hasCDState(model.MediaReady))
 	}
+	_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaUSB, redfish.Medium{Image: images.URL + "/guarded.iso", UserName: "me"})
+	require.ErrorContains(t, err, "Set UserName and Password", "a new import needs it")
 }
 
 func TestMissingCABundleFailsOnlyHTTPSImports(t *testing.T) {

@@ -38,7 +38,7 @@ func TestOnlyTheClientSendsALoginToAnUnverifiedSource(t *testing.T) {
 			require.ErrorContains(t, err, "not signed by a trusted CA")
 			require.Zero(t, logins.Load())
 
-			require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, false))
+			require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, new(false)))
 			_, err = b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, medium)
 			require.NoError(t, err, "the device skips verification")
 			medium.Verify = new(false)
@@ -61,6 +61,9 @@ func TestOnlyInsecureHostsAreNotVerified(t *testing.T) {
 	require.ErrorIs(t, insert(redfish.Medium{Image: listed, Verify: new(true)}), redfish.ErrInvalid)
 	require.True(t, b.virtualMedia(t, "node-1", redfish.MediaCd).Verify)
 
+	require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, new(true)))
+	require.ErrorIs(t, insert(redfish.Medium{Image: listed}), redfish.ErrInvalid, "the device demands verification")
+	require.NoError(t, b.systemNamed(t, "node-1").VerifyMedia(t.Context(), redfish.MediaCd, nil))
 	require.NoError(t, insert(redfish.Medium{Image: listed}))
 	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
 	require.False(t, b.virtualMedia(t, "node-1", redfish.MediaCd).Verify)

@@ -3,6 +3,7 @@ package redfish_test
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"strings"
@@ -107,9 +108,10 @@ func (m *fakeMachine) EjectMedia(ctx context.Context, device redfish.MediaID, ac
 	return m.writeErr
 }
 
-func (m *fakeMachine) VerifyMedia(ctx context.Context, device redfish.MediaID, verify bool) error {
+func (m *fakeMachine) VerifyMedia(ctx context.Context, device redfish.MediaID, verify *bool) error {
+	value, _ := json.Marshal(verify)
 	audit.NoteWrite(ctx)
-	m.media = append(m.media, fmt.Sprintf("verify %s %t", device, verify))
+	m.media = append(m.media, fmt.Sprintf("verify %s %s", device, value))
 	return m.writeErr
 }
 

@@ -74,8 +74,8 @@ type MediaChanger interface {
 	InsertMedia(ctx context.Context, device MediaID, medium Medium) (TaskID, error)
 	// EjectMedia empties a device and cancels its import with one API call. An empty device costs none.
 	EjectMedia(ctx context.Context, device MediaID, accepted risk.Accepted) error
-	// VerifyMedia sets the device's default for [Medium].Verify with one API call.
-	VerifyMedia(ctx context.Context, device MediaID, verify bool) error
+	// VerifyMedia sets the device's default for [Medium].Verify with one API call. Nil leaves it to the configuration.
+	VerifyMedia(ctx context.Context, device MediaID, verify *bool) error
 }
 
 // MachineLog reads and writes a VM's Kubernetes Events. No method blocks: reads use a cache, and each record costs one API

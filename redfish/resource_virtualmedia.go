@@ -341,6 +341,8 @@ type mediaPatch struct {
 	password  *string
 	verify    *bool
 	protected *bool
+	// clearsVerify is true if VerifyCertificate is null.
+	clearsVerify bool
 }
 
 func (p *mediaPatch) writable() writable {
@@ -349,7 +351,7 @@ func (p *mediaPatch) writable() writable {
 	}
 	return writable{
 		"Image": p.setImage, "Inserted": valueSetter(&p.inserted), "UserName": nullableSetter(&p.user), "Password": nullableSetter(&p.password),
-		"VerifyCertificate": valueSetter(&p.verify), "WriteProtected": valueSetter(&p.protected),
+		"VerifyCertificate": p.setVerify, "WriteProtected": valueSetter(&p.protected),
 		"TransferMethod": hint(transferMethods), "TransferProtocolType": hint(transferProtocols),
 	}
 }
@@ -366,6 +368,12 @@ func (p *mediaPatch) setImage(value json.RawMessage) MessageID {
 	}
 	p.image = &trimmed
 	return ""
+}
+
+func (p *mediaPatch) setVerify(value json.RawMessage) MessageID {
+	problem := nullableSetter(&p.verify)(value)
+	p.clearsVerify = problem == "" && p.verify == nil
+	return problem
 }
 
 // apply inserts or ejects, depending on the combination of properties.
@@ -453,18 +461,29 @@ func (p *mediaPatch) changesVerify() bool { return p.verify != nil && *p.verify 
 
 // applyVerify sets the device's default for later insertions.
 func (p *mediaPatch) applyVerify(req *request, m Machine) error {
-	emptied := p.ejects() && p.current.Image != "" // current.Verify described the ejected image
-	// An empty device may show only the configuration's default, which does not hold for every image. So the same value is
-	// a change too, unless the client has merely written the whole resource back.
-	setsDefault := !p.current.Inserted && p.image == nil && p.inserted == nil
-	if p.verify == nil || !p.changesVerify() && !emptied && !setsDefault {
+	if !p.storesVerify() {
 		return nil
 	}
-	err := m.VerifyMedia(req.r.Context(), p.current.ID, *p.verify)
+	err := m.VerifyMedia(req.r.Context(), p.current.ID, p.verify)
 	if err == nil {
-		req.auditChange(ReasonSettingsChanged, fmt.Sprintf(`set verifyCertificate="%t" on %s`, *p.verify, p.current.ID))
+		value := "null"
+		if p.verify != nil {
+			value = strconv.FormatBool(*p.verify)
+		}
+		req.auditChange(ReasonSettingsChanged, fmt.Sprintf("set verifyCertificate=%q on %s", value, p.current.ID))
 	}
 	return err
+}
+
+// storesVerify reports whether the client means to set the device's default, and has not merely written the resource back.
+func (p *mediaPatch) storesVerify() bool {
+	// An empty device may show only the configuration's default, which does not hold for every image. So even the value
+	// that it shows is a change.
+	if isAboutNothingElse := !p.current.Inserted && p.image == nil && p.inserted == nil; isAboutNothingElse {
+		return p.verify != nil || p.clearsVerify
+	}
+	emptied := p.ejects() && p.current.Image != "" // current.Verify described the ejected image
+	return p.changesVerify() || p.verify != nil && emptied
 }
 
 func propertyConflict(property, other, detail string) error {

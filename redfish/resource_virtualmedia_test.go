@@ -108,6 +108,7 @@ func TestMediaPatches(t *testing.T) {
 		"unchanged login":           {"media", fullCD, `{"UserName":"reader","Password":null}`, nil},
 		"disable verification":      {"node-0", emptyCD, `{"VerifyCertificate":false}`, []string{"verify Cd false"}},
 		"demand verification":       {"node-0", emptyCD, `{"VerifyCertificate":true}`, []string{"verify Cd true"}},
+		"configured verification":   {"node-0", emptyCD, `{"VerifyCertificate":null}`, []string{"verify Cd null"}},
 		"empty device written back": {"node-0", emptyCD, `{"Image":null,"Inserted":false,"VerifyCertificate":true}`, []string{"eject Cd"}},
 		"unchanged verification":    {"media", fullCD, `{"VerifyCertificate":true}`, nil},
 		"unchanged empty login":     {"node-0", emptyCD, `{"UserName":"","Password":""}`, nil},

@@ -45,8 +45,8 @@ func validateHostList(p *Problems, path string, entries []string) {
 	for i, entry := range entries {
 		_, isNetwork := imagesource.ParseNetwork(entry)
 		name := strings.TrimSuffix(strings.TrimPrefix(strings.ToLower(entry), "*."), ".")
-		// Digits and dots alone are a mistyped address.
-		isName := len(validation.IsDNS1123Subdomain(name)) == 0 && strings.Trim(name, "0123456789.") != ""
+		// Without a letter, it is a mistyped address or a range.
+		isName := len(validation.IsDNS1123Subdomain(name)) == 0 && strings.Trim(name, "0123456789.-") != ""
 		if !isNetwork && !isName {
 			p.add(fmt.Sprintf("%s[%d]", path, i), "must be a name, *.name, an address or a network like 10.0.0.0/8, without scheme and port, not %q", entry)
 		}

@@ -29,7 +29,7 @@ func TestInsecureHostThatCouldMatchNoURLIsRejected(t *testing.T) {
 	for entry, isValid := range map[string]bool{
 		"Ironic.example.test.": true, "*.example.test": true, "192.0.2.5": true, "192.0.2.0/24": true, "2001:db8::5": true, "2001:db8::/64": true,
 		"": false, "*": false, "https://192.0.2.5": false, "192.0.2.5:6183": false, "ironic:6183": false, "[2001:db8::5]": false,
-		"192.0.2.0/33": false, "192.0.2": false, "192.0.2.*": false, "a.example.test, b.example.test": false,
+		"192.0.2.0/33": false, "192.0.2": false, "192.0.2.1-192.0.2.5": false, "192.0.2.*": false, "a.example.test, b.example.test": false,
 	} {
 		var problems Problems
 		validateHostList(&problems, "datavolume.insecure_hosts", []string{entry})

@@ -15,6 +15,10 @@ import (
 // ErrTimeout is the failure of a source that may only be slow.
 var ErrTimeout = errors.New("the source did not respond in time")
 
+// ErrNoPassword is the failure of a source that has rejected a user name without a password. It is no [Unusable], because a
+// client that writes back an inserted medium has no password to send, and needs no import.
+var ErrNoPassword = errors.New("the source requires a password")
+
 // Inspection is what a source has shown. After an error, it holds what was learned until then.
 type Inspection struct {
 	Found

@@ -180,10 +180,10 @@ func (r probeResponse) checkAuth(s Source) error {
 		return &Unusable{Reason: "The source requires authentication.", Remedy: remedy.SetImageLogin}
 	case !r.sentAuth:
 		return unusable("The source redirects to %s, which requires authentication, and a login is never passed to another host. Use the URL on that host.", r.url.Host)
-	case s.Password != "": // a client that writes back a resource it read has no password
-		return &Unusable{Reason: "The source rejected the login.", Remedy: remedy.CorrectImageLogin}
+	case s.Password == "":
+		return ErrNoPassword
 	default:
-		return nil
+		return &Unusable{Reason: "The source rejected the login.", Remedy: remedy.CorrectImageLogin}
 	}
 }
 

@@ -29,7 +29,7 @@ const (
 )
 
 const skipVerification = " To import without verification, add the source's host to datavolume.insecure_hosts in the service's configuration, " +
-	"or set VerifyCertificate to false, which takes precedence and is required with a login."
+	"or set VerifyCertificate to false in the request or on the empty device. That property takes precedence, and is required with a login."
 
 var texts = map[ID]string{
 	SetImageLogin:     "Set UserName and Password.",

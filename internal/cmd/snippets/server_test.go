@@ -109,7 +109,7 @@ func TestCertificateThatTheInstallerCouldNotKeepIsNotUsed(t *testing.T) {
 		finder := bmcaccess.NewFinder(d.installation.AddTo(d.Builder()).Build(), kubeconfig.Cluster{}, bmcaccess.Options{})
 		s.findCA(t.Context(), finder)
 		require.Empty(t, s.CAs)
-		require.Regexp(t, `use --ca-file or --insecure \(.*`+want, s.certificateWarning())
+		require.Regexp(t, `use --ca-file, or --insecure if [^(]* \(.*`+want, s.certificateWarning())
 	}
 }
 

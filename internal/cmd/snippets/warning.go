@@ -86,7 +86,8 @@ func (s *snippet) certificateWarning() string {
 		return "the installer will reject the BMC's certificate, which is not valid for " + service.Hostname() +
 			". Unless a proxy of your own ends TLS there, " + bmc.FixCertificateName
 	case s.needsCA():
-		const warning = "the installer will reject the BMC's certificate unless it already trusts its CA; use --ca-file or --insecure"
+		const warning = "the installer will reject the BMC's certificate unless it already trusts its CA; " +
+			"use --ca-file, or --insecure if the installer cannot be given a CA"
 		if s.caErr != nil {
 			return warning + " (" + s.caErr.Error() + ")"
 		}

@@ -23,7 +23,7 @@ func TestWarningsNameWhatWouldNotInstall(t *testing.T) {
 	}{
 		"production example":  {"abi", func(*setup) {}, ""},
 		"Service":             {"ipi", func(s *setup) { s.BMC = "https://bmc.bmc.svc:8443" }, "only inside the hosting cluster"},
-		"no CA":               {"ipi", func(s *setup) { s.CAs = nil }, "use --ca-file or --insecure"},
+		"no CA":               {"ipi", func(s *setup) { s.CAs = nil }, "use --ca-file, or --insecure"},
 		"insecure":            {"ipi", func(s *setup) { s.CAs, s.Insecure = nil, true }, ""},
 		"ZTP does not verify": {"ztp", func(s *setup) { s.CAs = nil }, ""},
 		"expired CA":          {"ipi", func(s *setup) { s.CAs[0].NotAfter = time.Unix(1, 0) }, "has expired"},

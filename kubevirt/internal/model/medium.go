@@ -167,9 +167,9 @@ func (m *Medium) RequestedVerify() *bool {
 }
 
 // WithVerifySetting returns a copy with the device's setting. For a failed import, that replaces the request's.
-func (m *Medium) WithVerifySetting(verify bool) *Medium {
+func (m *Medium) WithVerifySetting(verify *bool) *Medium {
 	next := *m
-	next.Verify = &verify
+	next.Verify = verify
 	next.Inherited = m.Inherited || m.Is(MediaFailed)
 	return &next
 }
