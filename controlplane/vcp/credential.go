@@ -34,6 +34,9 @@ import (
 type logins struct {
 	// entries maps a VM UID to its value in [markers.CredentialsSecret]. Nil revokes it.
 	entries map[string][]byte
+	// isRead has the UIDs of the VMs whose Secrets were read. Any other entry only revokes the login of a VM that the
+	// control plane does not control, which it may still take back.
+	isRead  map[string]bool
 	failure error
 	// versions has the resourceVersion at which each generated Secret was read, by name.
 	versions map[string]string
@@ -101,23 +104,18 @@ func (s *scope) hasFreshLogins() bool {
 	if expiry := l.expiry(); l.entries == nil || !expiry.IsZero() && !s.now.Before(expiry) {
 		return false
 	}
-	for uid, entry := range l.entries {
-		if entry != nil && s.group.First(func(m *quorum.Member) bool { return s.Controls(m) && string(m.VM.UID) == uid }) == nil {
+	for uid := range l.isRead {
+		if s.group.First(func(m *quorum.Member) bool { return s.Controls(m) && string(m.VM.UID) == uid }) == nil {
 			l.entries[uid] = nil
+			delete(l.isRead, uid)
 		}
 	}
-	return s.group.First(func(m *quorum.Member) bool {
-		if !s.Controls(m) {
-			return false
-		}
-		_, known := l.entries[string(m.VM.UID)]
-		return !known
-	}) == nil
+	return s.group.First(func(m *quorum.Member) bool { return s.Controls(m) && !l.isRead[string(m.VM.UID)] }) == nil
 }
 
 // readLogins revokes credentials whose Secret is missing or invalid. A read error keeps the old entry.
 func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
-	l := logins{entries: s.revocations(stored), versions: map[string]string{}}
+	l := logins{entries: s.revocations(stored), isRead: map[string]bool{}, versions: map[string]string{}}
 	for _, m := range s.group.Members {
 		if !s.Controls(m) {
 			continue
@@ -133,6 +131,7 @@ func (s *scope) readLogins(ctx context.Context, stored map[string][]byte) {
 			entry = known
 		}
 		l.entries[uid] = entry
+		l.isRead[uid] = true
 		l.failure = errors.Join(l.failure, err)
 	}
 	for _, secret := range s.generatedSecrets {

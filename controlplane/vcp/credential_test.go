@@ -94,3 +94,26 @@ func TestRunningCloneOfAMemberGetsNoLogin(t *testing.T) {
 	require.NotEmpty(t, s.logins.entries[string(s.group.Member("prod-0").VM.UID)])
 	require.NotContains(t, s.logins.entries, string(s.group.Member("copy").VM.UID))
 }
+
+func TestMemberThatIsTakenBackGetsItsLoginAgain(t *testing.T) {
+	for name, losesOwnerFirst := range map[string]bool{"found without an owner": true, "loses its owner": false} {
+		t.Run(name, func(t *testing.T) {
+			s := newVMCluster(t, func(*quorum.Objects) {}).scope()
+			vm := s.group.Member("prod-0").VM
+			owners, uid := vm.OwnerReferences, string(vm.UID)
+			s.readLogins(t.Context(), nil)
+			stored := map[string][]byte{uid: s.logins.entries[uid]}
+			require.NotEmpty(t, stored[uid])
+
+			vm.OwnerReferences = nil
+			if losesOwnerFirst {
+				s.readLogins(t.Context(), stored)
+			}
+			require.True(t, s.hasFreshLogins())
+			require.Nil(t, s.logins.entries[uid])
+
+			vm.OwnerReferences = owners
+			require.False(t, s.hasFreshLogins(), "its Secret must be read")
+		})
+	}
+}

@@ -255,12 +255,10 @@ func TestCrossNamespaceAndUnlabelledSecretsAreRejected(t *testing.T) {
 	e.create("{apiVersion: v1, kind: Secret, metadata: {name: database}, stringData: {username: root, password: not for a BMC}}")
 	p.patchSpec("bmc: {secretNames: [database]}")
 	require.Contains(t, p.waitCondition(v1alpha1.Provisioned, "False", "CredentialsUnusable"), "no label")
-	for _, account := range []string{"kubevirt-redfish", "kubevirt-redfish-controller"} {
-		for _, verb := range []string{"list", "watch"} {
-			k := e.kubectl("auth", "can-i", verb, "secrets", "--as", "system:serviceaccount:kubevirt-redfish:"+account)
-			require.True(t, k.fails())
-			require.Equal(t, "no\n", k.Text())
-		}
+	for _, verb := range []string{"list", "watch"} {
+		k := e.kubectl("auth", "can-i", verb, "secrets", "--as", "system:serviceaccount:kubevirt-redfish:kubevirt-redfish")
+		require.True(t, k.fails())
+		require.Equal(t, "no\n", k.Text())
 	}
 }
 

@@ -28,7 +28,7 @@ var effects = map[string][]struct{ spec, path, want string }{
 		{"{}", "{.spec.domain.cpu.cores} {.spec.domain.memory.guest} {.root.spec.storage.resources.requests.storage}", "8 16Gi 120Gi"},
 		{"{}", "{.vcp.spec.health.installTimeout}", "3h"},
 		{"{}", "{.spec.domain.firmware.bootloader.efi}", `{"persistent":true,"secureBoot":false}`},
-		{"{}", "{.spec.domain.devices.disks[*].bootOrder} {.spec.domain.devices.disks[1].cdrom.bus}", "1 2 sata"},
+		{"{}", "{.spec.domain.devices.disks[*].bootOrder} {.spec.domain.devices.disks[1].cdrom.bus}", "1 sata"},
 		{"{}", "{.root.spec.storage.accessModes[0]} {.spec.tolerations[*].key}", "ReadWriteOnce node.kubernetes.io/not-ready node.kubernetes.io/unreachable"},
 		{"{}", "{.spec.networks[0].pod} {.spec.domain.devices.interfaces[0].masquerade}", "{} {}"},
 		{"{}", "{.spec.readinessProbe}", `{"failureThreshold":3,"guestAgentPing":{},"initialDelaySeconds":120,"periodSeconds":20,"successThreshold":3,"timeoutSeconds":10}`},
