@@ -67,7 +67,7 @@ func TestNeitherTheTraceNorTheReportHasASecret(t *testing.T) {
 	report := writeReport(t, p.Log.String()+crash+`{"level": "INFO", "headers": {"Authorization": ["Basic `+planted+`"]}}`)
 	requireNoSecret(t, report)
 	for _, want := range []string{
-		"kubernetes: v1.99.0", "check: server", "username: fence", "server-0 (previous)", "BootImage", "VirtualMachine/default/a", "http://host/a.iso",
+		"kubernetes: v1.99.0", "check: server", "username: fence", "server-0 (previous)", "BootImage", "VirtualMachine/default/a", "http://host",
 	} {
 		require.Contains(t, report, want)
 	}
@@ -117,7 +117,7 @@ kind: VirtualMachine
 metadata:
   namespace: default
   name: a
-  annotations: {kubectl.kubernetes.io/last-applied-configuration: PLANTED, kubevirt-redfish.io/media: '{"image":"http://host/a.iso?a=PLANTED\u0026b=PLANTED"}'}
+  annotations: {kubectl.kubernetes.io/last-applied-configuration: PLANTED, kubevirt-redfish.io/media: '{"image":"http://host/PLANTED/a.iso?a=PLANTED\u0026b=PLANTED"}'}
 spec: {template: {spec: {volumes: [{name: a, cloudInitNoCloud: {userData: PLANTED}}]}}}`, `
 apiVersion: cdi.kubevirt.io/v1beta1
 kind: DataVolume
