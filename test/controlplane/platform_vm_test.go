@@ -88,7 +88,7 @@ func (v plainVM) installTwice(image string) {
 	install()
 	boot = append(boot, "--accept-risk", "DataOverwritten,GuestRunning")
 	if v.profile.HidesReboots { // the server does not turn on a log that the cluster has turned off
-		require.Contains(v, v.run(0, boot...), "logSerialConsole")
+		require.Regexp(v, "logSerialConsole.*InstallerRepeats", v.run(1, boot...))
 		v.patch(v.vm(v.name), "spec: {template: {spec: {domain: {devices: {logSerialConsole: true}}}}}")
 	}
 	install()
