@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -30,6 +32,7 @@ var (
 	blockedMetric = newDesc("control_plane_drain_blocked", "1 if a drain of one of its nodes would wait, else 0. The reason is that of the condition Drainable.",
 		namespaceLabel, planeLabel, "reason")
 	waitingMetric = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
+	stalledMetric = newDesc("control_plane_stalled", "1 if a change needs a person, else 0. The reason is that of the condition Stalled.", namespaceLabel, planeLabel, "reason")
 	etcdMetric    = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
 
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
@@ -46,7 +49,7 @@ type collector func(chan<- prometheus.Metric)
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
 		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric, waitingMetric,
-		etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
+		stalledMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -60,12 +63,22 @@ func collect(ctx context.Context, cache client.Reader, now time.Time, out gauges
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	var maintenances v1alpha1.HostMaintenanceList
+	var planes v1alpha1.VirtualizedControlPlaneList
 	groups, hosts, err := hosting.Groups(ctx, cache, now)
-	if err != nil || cache.List(ctx, &maintenances, client.UnsafeDisableDeepCopy) != nil {
+	if err != nil || cache.List(ctx, &maintenances, client.UnsafeDisableDeepCopy) != nil || cache.List(ctx, &planes, client.UnsafeDisableDeepCopy) != nil {
 		return
 	}
 	collectPlanes(groups, hosts, out)
+	collectStalled(planes.Items, out)
 	collectMaintenances(maintenances.Items, now, out)
+}
+
+func collectStalled(planes []v1alpha1.VirtualizedControlPlane, out gauges) {
+	for i := range planes {
+		if c := meta.FindStatusCondition(planes[i].Status.Conditions, v1alpha1.Stalled); c != nil {
+			out.set(stalledMetric, oneIf(c.Status == metav1.ConditionTrue), planes[i].Namespace, planes[i].Name, c.Reason)
+		}
+	}
 }
 
 func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {

@@ -98,6 +98,15 @@ func TestMetricsShowAHealthyControlPlaneThatBlocksDrains(t *testing.T) {
 	}
 }
 
+func TestMetricsShowAStalledChange(t *testing.T) {
+	for status, want := range map[metav1.ConditionStatus]float64{metav1.ConditionTrue: 1, metav1.ConditionFalse: 0} {
+		plane := fixture.ControlPlane("cp1").Plane
+		plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Stalled, Status: status, Reason: v1alpha1.ReasonImportFailed}}
+		cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(plane).Build()
+		require.Subset(t, scrape(t, cache), map[string]float64{"control_plane_stalled prod cp1 ImportFailed": want})
+	}
+}
+
 func TestMetricsNameTheNodeUnderMaintenance(t *testing.T) {
 	newMaintenance := func(name string, phase v1alpha1.MaintenancePhase, steps ...v1alpha1.HostStep) client.Object {
 		m := &v1alpha1.HostMaintenance{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1alpha1.HostMaintenanceStatus{Phase: phase}}

@@ -28,6 +28,16 @@ func (h Hosts) AwaitedNodes(g *Group, m *Member) []string {
 	return h.vacantNodes(g, m, func(name string) bool { return nodedrain.Closed(h[name]) && !h.hasFailed(name, g.observedAt) })
 }
 
+// UnderMaintenance reports whether a node for VMs is closed and has not failed.
+func (h Hosts) UnderMaintenance(now time.Time) bool {
+	for name, node := range h {
+		if nodedrain.Closed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !h.hasFailed(name, now) {
+			return true
+		}
+	}
+	return false
+}
+
 // Drained reports whether maintenance alone explains that m is down. It does not if m could run on a node that has failed,
 // whatever else is cordoned.
 func (h Hosts) Drained(g *Group, m *Member) bool {

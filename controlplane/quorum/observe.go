@@ -117,7 +117,8 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 		g.Guarded = true
 		g.hasImage = member.HasImage(o.Plane)
 		progressing := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Progressing)
-		g.isRolloutBusy = progressing != nil && progressing.Reason != v1alpha1.ReasonUpToDate
+		idle := []string{v1alpha1.ReasonUpToDate, v1alpha1.ReasonDisksDiffer, v1alpha1.ReasonExpandingDisks}
+		g.isRolloutBusy = progressing != nil && !slices.Contains(idle, progressing.Reason)
 		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}

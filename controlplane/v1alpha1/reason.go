@@ -3,6 +3,17 @@ package v1alpha1
 // `make generate` writes docs/reference/conditions.md from the comments in this file, so write them for users. It leaves
 // out the first sentence above each group, which links to the conditions that have those reasons.
 
+// Reasons of the [Ready], [Reconciling] and [Stalled] conditions. Exactly one of the three is true, and all have the same
+// reason. Apart from the two below, that is the reason of `Provisioned`, `Placed` or `Progressing` that explains the wait.
+// [The guide to GitOps](../guides/gitops.md#what-a-tool-waits-for) says when a wait becomes `Stalled`.
+const (
+	// ReasonReconciled, with status True for `Ready`, means that no change is waiting.
+	ReasonReconciled = "Reconciled"
+	// ReasonAwaitingMember, with status True for `Reconciling` or `Stalled`, means that the VMs are as the spec asks, but a
+	// member that is powered on does not run yet, or one that starts from a disk image has yet to become healthy.
+	ReasonAwaitingMember = "AwaitingMember"
+)
+
 // Reasons of the [PreflightPassed] condition.
 const (
 	// ReasonPreflightPassed, with status True, means that every check has passed.
@@ -213,8 +224,16 @@ const (
 // Reasons of the [Progressing] condition.
 const (
 	// ReasonUpToDate, with status False, means that the controller has no change left to make. This says nothing about the
-	// members' health.
+	// members' health. There is a message only if a member's EFI and TPM state is on another storage class than you may
+	// expect.
 	ReasonUpToDate = "UpToDate"
+	// ReasonDisksDiffer, with status False, means that the controller has no change left to make, but a disk has another
+	// size, storage class or source than the spec asks for. The message names it. Usually only `kubevirt-redfish replace`
+	// can change that.
+	ReasonDisksDiffer = "DisksDiffer"
+	// ReasonExpandingDisks, with status True, means that the storage has yet to give a PVC its larger size. The message
+	// names the PVC.
+	ReasonExpandingDisks = "ExpandingDisks"
 	// ReasonInvalidSpec, with status False, means that the members stay as they are, because their VMs cannot be built
 	// from the spec or would share a MAC address. The `Provisioned` condition has the details.
 	ReasonInvalidSpec = "InvalidSpec"
@@ -239,6 +258,9 @@ const (
 	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. The
 	// message has the command that confirms.
 	ReasonConfirmationRequired = "ConfirmationRequired"
+	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a member would find no node with
+	// its new size.
+	ReasonInsufficientCapacity = "InsufficientCapacity"
 	// ReasonAddressesLost, with status True, means that the rollout has stopped, because a member looks healthy but has
 	// none of its earlier IP addresses. Correct the network, or confirm the new addresses with the command in the message.
 	ReasonAddressesLost = "AddressesLost"

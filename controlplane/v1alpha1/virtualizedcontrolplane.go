@@ -22,6 +22,7 @@ import (
 // +kubebuilder:printcolumn:name=Preflight,type=string,JSONPath=`.status.conditions[?(@.type=="PreflightPassed")].reason`,priority=1
 // +kubebuilder:printcolumn:name=Hosts,type=string,JSONPath=`.status.conditions[?(@.type=="Placed")].message`,priority=1
 // +kubebuilder:printcolumn:name=Age,type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name=Ready,type=string,JSONPath=`.status.conditions[?(@.type=="Ready")].status`,priority=1
 // +kubebuilder:printcolumn:name=Progressing,type=string,JSONPath=`.status.conditions[?(@.type=="Progressing")].reason`,priority=1
 // +kubebuilder:printcolumn:name=Message,type=string,JSONPath=`.status.message`
 type VirtualizedControlPlane struct {
@@ -30,6 +31,7 @@ type VirtualizedControlPlane struct {
 
 	Spec VirtualizedControlPlaneSpec `json:"spec"`
 	// +optional
+	// +kubebuilder:default={}
 	Status VirtualizedControlPlaneStatus `json:"status,omitzero"`
 }
 

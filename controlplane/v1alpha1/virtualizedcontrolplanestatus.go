@@ -7,7 +7,9 @@ import (
 
 // VirtualizedControlPlaneStatus is the last observed state.
 type VirtualizedControlPlaneStatus struct {
-	// ObservedGeneration is the generation last reconciled.
+	// ObservedGeneration is the generation last reconciled. It is -1 until the controller has seen the object, so that Helm
+	// and Flux do not take a new one for ready.
+	// +kubebuilder:default=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 	// HealthyMembers counts members in phase Healthy.
 	// +optional
@@ -17,12 +19,14 @@ type VirtualizedControlPlaneStatus struct {
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
 	// Message is one line about what the control plane waits for. A drain that it blocks comes first.
 	Message string `json:"message,omitempty"`
+	// BlockedSince is when health.startTimeout started for a change that cannot go on. After that time, Stalled is true.
+	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name
 	Members []MemberStatus `json:"members,omitempty"`
-	// Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Drainable, Progressing,
-	// Compliant and EtcdVerified.
+	// Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, Installing, Available, Degraded,
+	// Drainable, Progressing, Compliant and EtcdVerified.
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
@@ -30,6 +34,13 @@ type VirtualizedControlPlaneStatus struct {
 
 // The conditions of a VirtualizedControlPlane.
 const (
+	// Ready means that the controller has done what the spec asks. The members may still wait for an installer, be powered
+	// off or have failed since, so see `Available` for their health.
+	Ready = "Ready"
+	// Reconciling means that the controller is working on the spec, or waits for something that may end by itself.
+	Reconciling = "Reconciling"
+	// Stalled means that the controller cannot do what the spec asks until a person acts.
+	Stalled = "Stalled"
 	// PreflightPassed means that the hosting cluster has what the spec needs, according to the preflight checks. The
 	// controller creates the members even if a check fails.
 	PreflightPassed = "PreflightPassed"

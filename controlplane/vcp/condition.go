@@ -31,6 +31,10 @@ func condFalse(kind, reason, message string) metav1.Condition {
 
 func isWarning(c metav1.Condition) bool {
 	switch c.Type {
+	case v1alpha1.Ready, v1alpha1.Reconciling:
+		return false
+	case v1alpha1.Stalled:
+		return c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.ReasonConfirmationRequired // Progressing has that Event
 	case v1alpha1.Degraded:
 		return c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.ReasonHostMaintenance
 	case v1alpha1.Drainable:
@@ -41,6 +45,7 @@ func isWarning(c metav1.Condition) bool {
 		return slices.Contains([]string{
 			v1alpha1.ReasonQuorumLost, v1alpha1.ReasonSharedHost, v1alpha1.ReasonNoFreeHost, v1alpha1.ReasonGuestAgentNotConnected,
 			v1alpha1.ReasonFindings, v1alpha1.ReasonEtcdNotVerified, v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost,
+			v1alpha1.ReasonInsufficientCapacity,
 		}, c.Reason)
 	}
 }
@@ -55,10 +60,14 @@ func (s *scope) describeMembers(match func(*quorum.Member) bool) string {
 	return strings.Join(all, "; ")
 }
 
-func (s *scope) provisioned(next step, failure error) metav1.Condition {
+func failedProvisioning(failure error) metav1.Condition {
+	known, _ := errors.AsType[provisionError](failure)
+	return condFalse(v1alpha1.Provisioned, cmp.Or(known.reason, v1alpha1.ReasonRequestFailed), failure.Error())
+}
+
+func (s *scope) provisioned(next step, failure error, notes ineffective) metav1.Condition {
 	if failure != nil {
-		known, _ := errors.AsType[provisionError](failure)
-		return condFalse(v1alpha1.Provisioned, cmp.Or(known.reason, v1alpha1.ReasonRequestFailed), failure.Error())
+		return failedProvisioning(failure)
 	}
 	if s.group.First(func(m *quorum.Member) bool {
 		return s.desired[m.Name] != nil && (!s.Controls(m) || m.VM.DeletionTimestamp != nil)
@@ -71,7 +80,7 @@ func (s *scope) provisioned(next step, failure error) metav1.Condition {
 	if reason, volume := s.unusableVolume(); volume != "" {
 		return condFalse(v1alpha1.Provisioned, reason, volume)
 	}
-	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, strings.Join(s.describeIneffective(), "; "))
+	return condTrue(v1alpha1.Provisioned, v1alpha1.ReasonProvisioned, strings.Join(slices.Concat(notes.disks, notes.others), "; "))
 }
 
 func (s *scope) placed() metav1.Condition {
@@ -255,7 +264,7 @@ func (s *scope) isAboutToBeScheduled(m *quorum.Member) bool {
 }
 
 // progressing stays true until the last member of a rollout has recovered.
-func (s *scope) progressing(next step) metav1.Condition {
+func (s *scope) progressing(next step, differingDisks []string) metav1.Condition {
 	if s.invalid != nil {
 		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonInvalidSpec, "members are unchanged; see the Provisioned condition")
 	}
@@ -267,16 +276,27 @@ func (s *scope) progressing(next step) metav1.Condition {
 			return condTrue(v1alpha1.Progressing, v1alpha1.ReasonRollingOut, down)
 		}
 	}
-	if s.Plane.Spec.Paused {
+	growing := strings.Join(s.growingDisks, "; ")
+	switch {
+	case s.Plane.Spec.Paused && growing != "":
+		return condTrue(v1alpha1.Progressing, v1alpha1.ReasonPaused, pausedMessage+growing)
+	case s.Plane.Spec.Paused:
 		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonPaused, pausedMessage+"no change is waiting")
+	case growing != "":
+		return condTrue(v1alpha1.Progressing, v1alpha1.ReasonExpandingDisks, growing)
+	case len(differingDisks) > 0:
+		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonDisksDiffer, strings.Join(differingDisks, "; "))
+	default:
+		return condFalse(v1alpha1.Progressing, v1alpha1.ReasonUpToDate, "")
 	}
-	return condFalse(v1alpha1.Progressing, v1alpha1.ReasonUpToDate, "")
 }
 
 // isUnderWay reports whether the previous reconcile left a rollout unfinished.
 func (s *scope) isUnderWay() bool {
 	previous := s.previousCondition(v1alpha1.Progressing)
-	unfinished := []string{v1alpha1.ReasonRollingOut, v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonPaused}
+	unfinished := []string{
+		v1alpha1.ReasonRollingOut, v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonInsufficientCapacity, v1alpha1.ReasonPaused,
+	}
 	return previous.Status == metav1.ConditionTrue && slices.Contains(unfinished, previous.Reason)
 }
 

@@ -160,8 +160,9 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
-	// wrongSizes describes the claims that cannot get the size in the spec.
-	wrongSizes []string
+	rollout *rollout
+	// wrongSizes describes the claims that cannot get the size in the spec, and growingDisks those that have yet to.
+	wrongSizes, growingDisks []string
 	// generatedSecrets holds those that this reconcile has read or created.
 	generatedSecrets []*corev1.Secret
 	// requeue is 0 to wait for an event.
@@ -219,7 +220,8 @@ func (s *scope) reconcile(ctx context.Context) error {
 		s.requeueIn(until.Sub(s.now))
 	}
 	userDataErr := s.checkUserData(ctx) // the rollout needs the result
-	next := s.newRollout().next()
+	s.rollout = s.newRollout()
+	next := s.rollout.next()
 	err := errors.Join(s.applyChanges(ctx, &next), userDataErr, s.failedMoves())
 	if !isConflict(err) { // like the status, the list must not come from stale objects
 		err = errors.Join(err, s.recordUsedMembers(ctx))

@@ -142,13 +142,18 @@ func (s *scope) createVolume(ctx context.Context, want *cdiv1.DataVolume) error 
 // after a failure: the deletions concern other members, make their own checks, and may free the quota that was lacking.
 func (s *scope) reconcileVolumes(ctx context.Context) error {
 	err := s.sealImports(ctx)
+	for _, m := range s.group.Members {
+		hasDisks := s.desired[m.Name] != nil && (s.Controls(m) || isHeld(m)) // a foreign disk is reported before the user confirms it
+		if !hasDisks {
+			continue
+		}
+		if !s.Plane.Spec.Paused {
+			err = errors.Join(err, s.ensureVolumes(ctx, m.Name))
+		}
+		err = errors.Join(err, s.expandDisks(ctx, m))
+	}
 	if s.Plane.Spec.Paused {
 		return err
-	}
-	for _, m := range s.group.Members {
-		if s.desired[m.Name] != nil && (s.Controls(m) || isHeld(m)) { // a foreign disk is reported before the user confirms it
-			err = errors.Join(err, s.ensureVolumes(ctx, m.Name), s.expandDisks(ctx, m))
-		}
 	}
 	return errors.Join(err, s.deleteDisks(ctx, func(name string) bool { return !quorum.Declared(s.Plane, name) }))
 }
@@ -156,17 +161,16 @@ func (s *scope) reconcileVolumes(ctx context.Context) error {
 // unusableVolume describes the first DataVolume that would block a start, preferably one whose import fails. The message
 // is empty if there is none.
 func (s *scope) unusableVolume() (reason, message string) {
-	usable := []cdiv1.DataVolumePhase{cdiv1.Succeeded, cdiv1.WaitForFirstConsumer, cdiv1.PendingPopulation}
 	for i := range s.volumes {
 		v := &s.volumes[i]
-		if s.desired[v.Labels[markers.Member]] == nil || slices.Contains(usable, v.Status.Phase) {
+		if s.desired[v.Labels[markers.Member]] == nil || isUsable(v) {
 			continue
 		}
 		importer := failedCondition(v, cdiv1.DataVolumeRunning)
 		cause := imagesource.Scrub(cmp.Or(importer.Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
 		if isSealed(v) && s.Claims[v.Name] == nil {
 			cause = "its PersistentVolumeClaim is gone; restore that, or delete the DataVolume to start from the image"
-		} else if v.Status.Phase == cdiv1.Failed || v.Status.RestartCount > 0 || importer.Reason == "Error" {
+		} else if hasFailed(v) {
 			if importer.Message == "" { // it is being retried
 				cause = "see its Events"
 			}
@@ -175,6 +179,16 @@ func (s *scope) unusableVolume() (reason, message string) {
 		message = cmp.Or(message, strings.TrimSuffix("DataVolume "+v.Name+" is not ready: "+cause, ": "))
 	}
 	return v1alpha1.ReasonAwaitingDisks, message
+}
+
+// isUsable reports whether the DataVolume is populated, or only waits for its VM to start.
+func isUsable(v *cdiv1.DataVolume) bool {
+	return slices.Contains([]cdiv1.DataVolumePhase{cdiv1.Succeeded, cdiv1.WaitForFirstConsumer, cdiv1.PendingPopulation}, v.Status.Phase)
+}
+
+// hasFailed reports whether an attempt to populate the DataVolume has failed. Another may be running.
+func hasFailed(v *cdiv1.DataVolume) bool {
+	return v.Status.Phase == cdiv1.Failed || v.Status.RestartCount > 0 || failedCondition(v, cdiv1.DataVolumeRunning).Reason == "Error"
 }
 
 // failedCondition returns the zero value if the condition is missing or true, or says that the importer has finished.

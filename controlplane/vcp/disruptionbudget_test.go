@@ -68,3 +68,15 @@ func TestRolloutOfASoundControlPlaneWaitsForTheLoweredPDBAndEvicts(t *testing.T)
 	s.settle()
 	require.Equal(t, "prod-0", s.evicted)
 }
+
+// The PDB still counts a deleted member until the reconcile that sees it gone.
+func TestScaleUpThatIsTakenBackRaisesNoWarningAboutThePDB(t *testing.T) {
+	s := newTestEnv(t)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas, spec.Start = 5, false })
+	require.Equal(t, 4, s.minAvailable())
+	s.warnings()
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Replicas = 3 })
+	s.settle()
+	require.Equal(t, 2, s.minAvailable())
+	require.NotContains(t, s.warnings(), "PodDisruptionBudget")
+}

@@ -19,13 +19,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// expandDisks adjusts the requests of a member's claims to the sizes in the spec.
+// expandDisks adjusts the requests of a member's claims to the sizes in the spec, and notes those that lack
+// that size. While the control plane is paused, it only notes them.
 func (s *scope) expandDisks(ctx context.Context, m *quorum.Member) (err error) {
 	for _, wanted := range member.DisksOf(member.TemplateOf(s.desired[m.Name])) {
 		d := m.Evidence.Disk(wanted.Name)
 		volume := generatedVolume(s.Plane, m.Name, wanted.ClaimName)
 		if d != nil && volume != nil && mayResize(d, s.Plane) {
-			err = errors.Join(err, s.resizeClaim(ctx, d.Claim, volume.Spec.Storage.Resources.Requests.Storage()))
+			err = errors.Join(err, s.resizeClaim(ctx, m, d.Claim, volume.Spec.Storage.Resources.Requests.Storage()))
 		}
 	}
 	return err
@@ -46,7 +47,7 @@ func mayResize(d *member.Disk, plane *v1alpha1.VirtualizedControlPlane) bool {
 	return canExpand && isAccepted
 }
 
-func (s *scope) resizeClaim(ctx context.Context, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
+func (s *scope) resizeClaim(ctx context.Context, m *quorum.Member, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
 	requested := claim.Spec.Resources.Requests.Storage()
 	capacity := claim.Status.Capacity.Storage()
 	isExpanding := !capacity.IsZero() && capacity.Cmp(*requested) < 0
@@ -62,8 +63,16 @@ func (s *scope) resizeClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 			claim.Name, capacity, requested)
 	case comparison > 0:
 		s.noteWrongSize("PersistentVolumeClaim %s is larger than %s, and a disk cannot shrink; a replacement gets that size", claim.Name, size)
+	case isExpanding && m.Phase == v1alpha1.MemberOff: // most storage finishes an expansion only on a mounted volume
+		s.noteWrongSize("%s, which may wait until %s is powered on", describeGrowth(claim, requested), m.Name)
+	case isExpanding:
+		s.growingDisks = append(s.growingDisks, describeGrowth(claim, requested))
 	}
 	return nil
+}
+
+func describeGrowth(claim *corev1.PersistentVolumeClaim, request *resource.Quantity) string {
+	return fmt.Sprintf("PersistentVolumeClaim %s has %s, and has yet to grow to %s", claim.Name, claim.Status.Capacity.Storage(), request)
 }
 
 func (s *scope) noteWrongSize(format string, args ...any) {
@@ -131,6 +140,10 @@ func (s *scope) expandClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 }
 
 func (s *scope) setRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, request resource.Quantity) error {
+	s.growingDisks = append(s.growingDisks, describeGrowth(claim, &request))
+	if s.Plane.Spec.Paused {
+		return nil
+	}
 	return s.changeClaim(ctx, claim, func(claim *corev1.PersistentVolumeClaim) {
 		claim.Spec.Resources.Requests[corev1.ResourceStorage] = request
 	})

@@ -19,6 +19,12 @@ func (s *scope) failedMoves() (err error) {
 	return err
 }
 
+// isFailedMove reports whether a single failure comes from [scope.failedMoves]. Other failed requests are no [provisionError].
+func isFailedMove(failure error) bool {
+	known, _ := errors.AsType[provisionError](failure)
+	return known.reason == v1alpha1.ReasonRequestFailed
+}
+
 // failedMove returns "" once the member no longer needs to be moved.
 func (s *scope) failedMove(m *quorum.Member) string {
 	if m.VM == nil || m.Pod == nil {

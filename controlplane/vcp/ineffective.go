@@ -15,20 +15,29 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// describeIneffective names the parts of the spec that have no effect on the existing members.
-func (s *scope) describeIneffective() []string {
+// ineffective names the parts of the spec that have no effect on the existing members.
+type ineffective struct{ disks, others []string }
+
+func (s *scope) describeIneffective() ineffective {
+	return ineffective{
+		disks:  slices.Concat(s.wrongSizes, s.describeSettings(s.ineffectiveDiskSettings)),
+		others: s.describeSettings(s.ineffectiveSettings),
+	}
+}
+
+// describeSettings names each setting once, after the members that have it.
+func (s *scope) describeSettings(settingsOf func(*quorum.Member) []string) (all []string) {
 	var affected text.Groups
 	for _, m := range s.group.Members {
 		if s.desired[m.Name] == nil || !s.Controls(m) {
 			continue
 		}
-		for _, setting := range slices.Concat(s.ineffectiveSettings(m), s.ineffectiveDiskSettings(m)) {
+		for _, setting := range settingsOf(m) {
 			if !slices.Contains(affected.Names(setting), m.Name) { // several disks can have the same setting
 				affected.Add(m.Name, setting)
 			}
 		}
 	}
-	all := slices.Clone(s.wrongSizes)
 	for _, setting := range slices.Sorted(slices.Values(affected.Keys())) {
 		all = append(all, strings.Join(affected.Names(setting), ", ")+": "+setting)
 	}
@@ -77,7 +86,8 @@ func (s *scope) settingsForNewDisks(have, want *cdiv1.DataVolume) (all []string)
 		all = append(all, "the source of rootDisk applies only to new disks, as after `kubevirt-redfish replace`")
 	}
 	if claim := s.Claims[want.Name]; claim != nil && hasOtherStorage(claim, have.Spec.Storage, want.Spec.Storage) {
-		all = append(all, "a disk's storage class and modes apply only to new disks, as after `kubevirt-redfish replace`")
+		all = append(all, "a disk's storage class and modes apply only to new disks, as after `kubevirt-redfish replace`, "+
+			"and never to EFI and TPM state, which follows KubeVirt's vmStateStorageClass")
 	}
 	return all
 }

@@ -27,8 +27,23 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 	if err != nil {
 		return err
 	}
-	status := s.buildStatus(s.provisioned(next, failure), s.placed(), s.installing(), s.available(), s.degraded(), s.drainable(),
-		s.progressing(next), compliant, s.etcdVerified())
+	notes := s.describeIneffective()
+	progressing := s.progressing(next, notes.disks)
+	if progressing.Reason == v1alpha1.ReasonUpToDate {
+		if progressing.Message, err = s.describeStateClasses(ctx); err != nil {
+			return err
+		}
+	}
+	placed := s.placed()
+	in := s.readinessInput(next, failure)
+	in.progressing, in.placed = progressing, placed
+	readiness := assessReadiness(in)
+	if !readiness.blockedSince.IsZero() && readiness.state != v1alpha1.Stalled {
+		s.requeueIn(readiness.blockedSince.Add(in.timeout).Sub(s.now))
+	}
+	status := s.buildStatus(append(readiness.conditions(), s.provisioned(next, failure, notes), placed, s.installing(), s.available(),
+		s.degraded(), s.drainable(), progressing, compliant, s.etcdVerified())...)
+	status.BlockedSince = apiTime(readiness.blockedSince)
 	for i, m := range s.group.Members {
 		m.Evidence.Remember(&status.Members[i], m.VM)
 		status.Members[i].Disks = slices.DeleteFunc(slices.Clone(status.Members[i].Disks), func(d v1alpha1.MemberDisk) bool { return s.isDiscarded(m, d.Name) })

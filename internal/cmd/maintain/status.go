@@ -150,7 +150,8 @@ func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (war
 		return nil, err
 	}
 	for _, p := range planes.Items {
-		for _, warning := range []string{describeHold(&p), describeProvisioning(&p), describeFailedPreflight(&p), describeReplacement(&p)} {
+		all := []string{describeHold(&p), describeProvisioning(&p), describeDisks(&p), describeFailedPreflight(&p), describeReplacement(&p)}
+		for _, warning := range all {
 			if warning != "" && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
 			}
@@ -159,17 +160,29 @@ func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (war
 	return warnings, nil
 }
 
-// describeHold returns "" unless the rollout waits for the control plane's owner.
+// describeHold returns "" unless the rollout is held, or a change is stalled for another reason.
 func describeHold(p *v1alpha1.VirtualizedControlPlane) string {
 	held := []string{
 		v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost, v1alpha1.ReasonPaused,
-		v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAwaitingEtcdRemoval, v1alpha1.ReasonInvalidSpec,
+		v1alpha1.ReasonRestartRequired, v1alpha1.ReasonAwaitingEtcdRemoval, v1alpha1.ReasonInvalidSpec, v1alpha1.ReasonInsufficientCapacity,
 	}
+	cause := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
+	if cause == nil || !slices.Contains(held, cause.Reason) {
+		if !meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.Stalled) {
+			return ""
+		}
+		cause = meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Stalled)
+	}
+	return fmt.Sprintf("changes are on hold (%s); see `kubectl describe vcp -n %s %s`", cause.Reason, p.Namespace, p.Name)
+}
+
+// describeDisks returns what only Progressing says about disks: that one has yet to grow, or where the EFI and TPM state is.
+func describeDisks(p *v1alpha1.VirtualizedControlPlane) string {
 	progressing := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing)
-	if progressing == nil || !slices.Contains(held, progressing.Reason) {
+	if progressing == nil || !slices.Contains([]string{v1alpha1.ReasonExpandingDisks, v1alpha1.ReasonUpToDate}, progressing.Reason) {
 		return ""
 	}
-	return fmt.Sprintf("changes are on hold (%s); see `kubectl describe vcp -n %s %s`", progressing.Reason, p.Namespace, p.Name)
+	return text.Printable(progressing.Message)
 }
 
 // describeProvisioning returns the message of the Provisioned condition, such as the cause of a failed import, or a part of

@@ -95,6 +95,21 @@ func TestStatusSaysWhatHasFailedOrHasNoEffect(t *testing.T) {
 	}
 }
 
+func TestStatusNamesAStalledChangeAndWhatOnlyProgressingSaysAboutDisks(t *testing.T) {
+	for want, condition := range map[string]metav1.Condition{
+		"changes are on hold (NoFreeHost); see `kubectl describe vcp -n cp1 prod`": {Type: v1alpha1.Stalled, Status: "True", Reason: v1alpha1.ReasonNoFreeHost},
+		"yet to grow": {Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonExpandingDisks, Message: "yet to grow"},
+		"EFI state":   {Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonUpToDate, Message: "EFI state"},
+	} {
+		o := fixture.ControlPlane("cp1")
+		o.Plane.Status.Conditions = []metav1.Condition{condition}
+		c, _ := newRestartRunner(o)
+		r, err := c.Status(t.Context(), Scope{})
+		require.NoError(t, err)
+		require.Contains(t, r.Warnings, "cp1/prod: "+want)
+	}
+}
+
 func TestStatusShowsAnUnfinishedReplacement(t *testing.T) {
 	for record, want := range map[string]string{
 		`{"v": 1, "member": "prod-0", "since": "2026-01-01T00:00:00Z", "stage": "Booted", "vm": "old"}`: "cp1/prod: member prod-0 is being replaced since 2026-01-01T00:00:00Z (stage Booted)",

@@ -48,25 +48,26 @@ data:
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
     end
+    local ready = conditions.Ready
+    local stalled = conditions.Stalled or {}
     local available = conditions.Available
-    local progressing = conditions.Progressing or {}
     local degraded = conditions.Degraded or {}
 
     local function health(result, condition)
       return {status = result, message = condition.reason .. ": " .. condition.message}
     end
 
-    if available == nil or status.observedGeneration ~= obj.metadata.generation then
+    if ready == nil or status.observedGeneration ~= obj.metadata.generation then
       return {status = "Progressing", message = "Waiting for the controller"}
-    elseif available.reason == "NotInstalled" then
-      return health("Progressing", available)
+    elseif stalled.status == "True" then
+      return health("Degraded", stalled)
     elseif available.reason == "Stopped" then
       return health("Suspended", available)
-    elseif available.status ~= "True" then
+    elseif available.status ~= "True" and available.reason ~= "NotInstalled" then
       return health("Degraded", available)
-    elseif degraded.status == "True" and progressing.reason ~= "RollingOut" then
+    elseif degraded.status == "True" and ready.reason ~= "RollingOut" then
       return health("Degraded", degraded)
-    elseif progressing.status == "True" then
-      return health("Progressing", progressing)
+    elseif ready.status ~= "True" then
+      return health("Progressing", ready)
     end
     return health("Healthy", available)

@@ -141,6 +141,17 @@ spec:
               A drain of a node of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} would not
               finish ({{ $labels.reason }}). `kubevirt-redfish status` prints the cause and its remedy.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishdrainblocked
+        - alert: KubeVirtRedfishChangeStalled
+          expr: max by (namespace, control_plane_namespace, control_plane, reason) (kubevirt_redfish_control_plane_stalled) == 1
+          for: 15m
+          labels: {severity: warning}
+          annotations:
+            summary: A change of a control plane needs a person.
+            description: >-
+              The controller cannot do what the spec of control plane
+              {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} asks ({{ $labels.reason }}). Its condition
+              Stalled has the cause.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishchangestalled
         # KubeVirt's metrics have the VM's namespace, and the join gives the alert ours. A disk with few flushes has no etcd.
         - alert: KubeVirtRedfishMemberDiskSlow
           expr: |-

@@ -132,6 +132,12 @@ data:
               "expr": "max by (control_plane_namespace, control_plane) (kubevirt_redfish_control_plane_failed_members)",
               "instant": true,
               "format": "table"
+            },
+            {
+              "refId": "F",
+              "expr": "max by (control_plane_namespace, control_plane) (kubevirt_redfish_control_plane_stalled)",
+              "instant": true,
+              "format": "table"
             }
           ],
           "transformations": [
@@ -140,7 +146,7 @@ data:
               "id": "organize",
               "options": {
                 "excludeByName": {"Time": true, "Value #A": true},
-                "indexByName": {"control_plane_namespace": 0, "control_plane": 1, "state": 2, "Value #B": 3, "Value #C": 4, "Value #D": 5, "Value #E": 6},
+                "indexByName": {"control_plane_namespace": 0, "control_plane": 1, "state": 2, "Value #B": 3, "Value #C": 4, "Value #D": 5, "Value #E": 6, "Value #F": 7},
                 "renameByName": {
                   "control_plane_namespace": "Namespace",
                   "control_plane": "Name",
@@ -148,7 +154,8 @@ data:
                   "Value #B": "Healthy",
                   "Value #C": "Desired",
                   "Value #D": "Quorum",
-                  "Value #E": "Failed"
+                  "Value #E": "Failed",
+                  "Value #F": "Stalled"
                 }
               }
             }

@@ -43,6 +43,9 @@ var Helm = sync.OnceValues(func() (string, error) {
 	return runGo("tools/helm", "tool", "-n", "helm")
 })
 
+// Kstatus builds the program in tools/helm/kstatus.
+var Kstatus = sync.OnceValues(func() (string, error) { return runGo("tools/helm", "tool", "-n", "kstatus") })
+
 // Product returns $E2E_BINARY, or else builds the program, once for each test process.
 func Product(t testing.TB) Program {
 	t.Helper()

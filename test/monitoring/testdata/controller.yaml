@@ -175,6 +175,20 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="KubeVirtRedfishEtcdNotVerified", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
 
+  - name: a change is stalled, another is confirmed in time, and a third is only slow
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'kubevirt_redfish_control_plane_stalled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="ImportFailed"}', values: 0x9 1x20}
+      - {series: 'kubevirt_redfish_control_plane_stalled{control_plane="confirmed", namespace="bmc", reason="ConfirmationRequired"}', values: 1x10 stale}
+      - {series: 'kubevirt_redfish_control_plane_stalled{control_plane="slow", namespace="bmc", reason="RollingOut"}', values: 0x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 24m, exp_samples: []}
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishChangeStalled", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="ImportFailed"}'}
+
   - name: the target cluster does not respond
     interval: 1m
     input_series:

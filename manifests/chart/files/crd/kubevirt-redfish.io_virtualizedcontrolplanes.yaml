@@ -43,6 +43,10 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 1
+      type: string
     - jsonPath: .status.conditions[?(@.type=="Progressing")].reason
       name: Progressing
       priority: 1
@@ -1585,12 +1589,18 @@ spec:
                 because the names of the VMs cannot be changed
               rule: has(self.members) == has(oldSelf.members)
           status:
+            default: {}
             description: VirtualizedControlPlaneStatus is the last observed state.
             properties:
+              blockedSince:
+                description: BlockedSince is when health.startTimeout started for
+                  a change that cannot go on. After that time, Stalled is true.
+                format: date-time
+                type: string
               conditions:
                 description: |-
-                  Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Drainable, Progressing,
-                  Compliant and EtcdVerified.
+                  Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, Installing, Available, Degraded,
+                  Drainable, Progressing, Compliant and EtcdVerified.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -1807,7 +1817,10 @@ spec:
                   for. A drain that it blocks comes first.
                 type: string
               observedGeneration:
-                description: ObservedGeneration is the generation last reconciled.
+                default: -1
+                description: |-
+                  ObservedGeneration is the generation last reconciled. It is -1 until the controller has seen the object, so that Helm
+                  and Flux do not take a new one for ready.
                 format: int64
                 type: integer
             type: object
