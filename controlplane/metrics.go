@@ -31,9 +31,11 @@ var (
 	failedMetric  = newDesc("control_plane_failed_members", "Members that are down, except for an installation, a start, a drain or a shutdown of all.", namespaceLabel, planeLabel)
 	blockedMetric = newDesc("control_plane_drain_blocked", "1 if a drain of one of its nodes would wait, else 0. The reason is that of the condition Drainable.",
 		namespaceLabel, planeLabel, "reason")
-	waitingMetric = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
-	stalledMetric = newDesc("control_plane_stalled", "1 if a change needs a person, else 0. The reason is that of the condition Stalled.", namespaceLabel, planeLabel, "reason")
-	etcdMetric    = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
+	waitingMetric  = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
+	stalledMetric  = newDesc("control_plane_stalled", "1 if a change needs a person, else 0. The reason is that of the condition Stalled.", namespaceLabel, planeLabel, "reason")
+	failoverMetric = newDesc("control_plane_failover_ready", "1 if each running member could start on another node, else 0. The reason is that of the condition FailoverReady.",
+		namespaceLabel, planeLabel, "reason")
+	etcdMetric = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
 
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
 	phaseMetric        = newDesc("host_maintenance_phase", "Always 1, labeled with the phase of the HostMaintenance.", "maintenance", "phase")
@@ -49,7 +51,7 @@ type collector func(chan<- prometheus.Metric)
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
 		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric, waitingMetric,
-		stalledMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
+		stalledMetric, failoverMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -96,6 +98,9 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
 		if g.IsInstalled() {
 			out.set(etcdMetric, oneIf(g.Unverified == ""), g.Namespace, g.Name)
+		}
+		if g.Failover != nil {
+			out.set(failoverMetric, oneIf(g.Failover.Status == metav1.ConditionTrue), g.Namespace, g.Name, g.Failover.Reason)
 		}
 		reason, blocker := g.CheckNodes()
 		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)

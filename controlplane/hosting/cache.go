@@ -80,7 +80,10 @@ func stripUnusedFields(object any) (any, error) {
 		o.Spec.AccessModes, o.Spec.Selector, o.Spec.DataSourceRef = nil, nil, nil
 		o.Status = corev1.PersistentVolumeClaimStatus{Capacity: o.Status.Capacity, AllocatedResourceStatuses: o.Status.AllocatedResourceStatuses}
 	case *corev1.PersistentVolume:
-		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity}
+		if o.Spec.NodeAffinity == nil {
+			o.Spec.ClaimRef = nil
+		}
+		o.Annotations, o.Spec = nil, corev1.PersistentVolumeSpec{NodeAffinity: o.Spec.NodeAffinity, ClaimRef: o.Spec.ClaimRef}
 	}
 	return object, nil
 }

@@ -1,6 +1,6 @@
 // Package hosting reads control planes from the hosting cluster and provides the writes that controllers share.
 //
-// It may import controller-runtime, quorum and quorum's imports.
+// It may import controller-runtime, capacity, quorum and their imports.
 //
 // Read first: [Read] (one control plane), [Groups] (all), [CacheOptions].
 package hosting

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -367,7 +368,7 @@ func TestManifestKeepsTheIdentityOfAControlPlaneRestoredFromAnotherNamespace(t *
 	manifest.Annotations = nil
 	facts, err := Read(t.Context(), c, resolve, manifest)
 	require.NoError(t, err)
-	require.Len(t, resultsOf(facts.Check(), "identity").With(Passed), 1)
+	require.Len(t, resultsOf(facts[0].Check(), "identity").With(Passed), 1)
 	require.Nil(t, manifest.Annotations)
 }
 
@@ -404,7 +405,7 @@ func TestDeniedListIsNotChecked(t *testing.T) {
 func TestListsArePagedAndBounded(t *testing.T) {
 	next := ""
 	report := reportOf(t, afterList(clusterWith(t, nil), func(l client.ObjectList, o *client.ListOptions) error {
-		require.EqualValues(t, pageSize, o.Limit)
+		require.EqualValues(t, hosting.PageSize, o.Limit)
 		if _, endless := l.(*corev1.ServiceList); endless {
 			require.Equal(t, next, o.Continue)
 			next += "."
@@ -412,6 +413,6 @@ func TestListsArePagedAndBounded(t *testing.T) {
 		}
 		return nil
 	}))
-	require.Len(t, next, maxPages)
+	require.Len(t, next, hosting.MaxPages)
 	require.Contains(t, report.With(NotChecked)[0].Reason, "too many")
 }

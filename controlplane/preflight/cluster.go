@@ -10,13 +10,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -28,11 +28,14 @@ type cluster struct {
 	cdi       cdiv1.CDI
 	cdiConfig cdiv1.CDIConfig
 
-	nodes []corev1.Node
-	// requested sums pod requests by node and control plane. Non-member pods use the zero key.
-	requested map[string]map[client.ObjectKey]quota.Amounts
-	classes   []storagev1.StorageClass
-	profiles  map[string][]cdiv1.ClaimPropertySet
+	nodes    []corev1.Node
+	capacity *capacity.Cluster
+	// created has the control planes that have a VM, and offMembers the pods of those VMs that have none on a node.
+	created    sets.Set[client.ObjectKey]
+	offMembers []*capacity.Pod
+
+	classes  []storagev1.StorageClass
+	profiles map[string][]cdiv1.ClaimPropertySet
 	// drivers names the CSIDrivers.
 	drivers []string
 	// volumeAffinity samples one PV's node affinity per storage class.
@@ -62,7 +65,7 @@ func (all addressOwners) names() (names []string) {
 // readPlatform reads only KubeVirt, CDI and the storage classes. The lister holds the error.
 func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister) {
 	c := &cluster{
-		unread: map[kind]string{}, requested: map[string]map[client.ObjectKey]quota.Amounts{}, profiles: map[string][]cdiv1.ClaimPropertySet{},
+		unread: map[kind]string{}, capacity: capacity.NewCluster(), created: sets.New[client.ObjectKey](), profiles: map[string][]cdiv1.ClaimPropertySet{},
 		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string]addressOwners{},
 	}
 	l := &lister{reader: reader, unread: c.unread}
@@ -76,12 +79,12 @@ func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister)
 
 func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 	c, l := readPlatform(ctx, reader)
-	forEach(ctx, l, listOf(kindPVs, &corev1.PersistentVolumeList{}), func(o *corev1.PersistentVolume) { c.volumeAffinity[o.Spec.StorageClassName] = o.Spec.NodeAffinity })
+	forEach(ctx, l, listOf(kindPVs, &corev1.PersistentVolumeList{}), c.addVolume)
 	forEach(ctx, l, listOf(kindDrivers, &storagev1.CSIDriverList{}), func(o *storagev1.CSIDriver) { c.drivers = append(c.drivers, o.Name) })
 	forEach(ctx, l, listOf(kindNodes, &corev1.NodeList{}), c.addNode)
-	forEach(ctx, l, listOf(kindAllPods, &corev1.PodList{}), c.addPod)
+	forEach(ctx, l, listOf(kindAllPods, &corev1.PodList{}), c.capacity.AddPod)
 	forEach(ctx, l, listOf(kindServices, &corev1.ServiceList{}), c.addService)
-	forEach(ctx, l, listOf(kindAllVMs, &kubevirtv1.VirtualMachineList{}), func(o *kubevirtv1.VirtualMachine) { c.addAddresses("VM", o, macsOf(o)...) })
+	forEach(ctx, l, listOf(kindAllVMs, &kubevirtv1.VirtualMachineList{}), c.addVM)
 	forEach(ctx, l, listOf(kindVMIs, &kubevirtv1.VirtualMachineInstanceList{}), c.addVMI)
 	c.readPools(ctx, reader)
 	return c, l.err
@@ -90,26 +93,20 @@ func readCluster(ctx context.Context, reader client.Reader) (*cluster, error) {
 func (c *cluster) addNode(n *corev1.Node) {
 	n.ManagedFields, n.Annotations, n.Status.Images = nil, nil, nil
 	c.nodes = append(c.nodes, *n)
-	c.requested[n.Name] = map[client.ObjectKey]quota.Amounts{}
+	c.capacity.AddNode(n)
 	for _, a := range n.Status.Addresses {
 		c.addAddresses("Node", n, a.Address)
 	}
 }
 
-func (c *cluster) addPod(p *corev1.Pod) {
-	node := c.requested[p.Spec.NodeName]
-	if node == nil || finished(p) {
-		return
-	}
-	var plane client.ObjectKey
-	if labels.SelectorFromSet(vmpolicy.LauncherLabels(p.Labels[vmpolicy.ClusterLabel])).Matches(labels.Set(p.Labels)) {
-		plane = hosting.KeyOf(p)
-	}
-	node[plane] = node[plane].Plus(1, podResources(p).requests).Plus(1, quota.Amounts{corev1.ResourcePods: 1})
+func (c *cluster) addVolume(v *corev1.PersistentVolume) {
+	c.volumeAffinity[v.Spec.StorageClassName] = v.Spec.NodeAffinity
+	c.capacity.AddVolume(v)
 }
 
-func finished(p *corev1.Pod) bool {
-	return p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+func (c *cluster) addVM(vm *kubevirtv1.VirtualMachine) {
+	c.addAddresses("VM", vm, macsOf(vm)...)
+	c.addMember(vm)
 }
 
 func (c *cluster) addService(s *corev1.Service) {

@@ -129,15 +129,11 @@ func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedC
 		return nil, err
 	}
 	f := newFacts(c, plane)
-	if addressesOf(plane) != nil {
-		var planes v1alpha1.VirtualizedControlPlaneList
-		if err := r.cached.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil {
-			return nil, err
-		}
-		for i := range planes.Items {
-			f.addOtherPlane(&planes.Items[i])
-		}
+	var planes v1alpha1.VirtualizedControlPlaneList
+	if err := r.cached.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, err
 	}
+	f.addOtherPlanes(planes.Items)
 	return f, f.readNamespace(ctx, r.live, r.resolve)
 }
 

@@ -48,13 +48,13 @@ func (f *Facts) checkReferences() (report Report) {
 	return report
 }
 
-// isProvisional reports whether the report has a result that ends by itself, when an object arrives or the disks are created.
+// isProvisional reports whether the report has a result that may end by itself, as when an object arrives or the disks are created.
 func (f *Facts) isProvisional(report Report) bool {
 	isMissing := func(r creation.Result) bool { return r.Severity == creation.Missing }
 	isAboutNewDisks := func(r Result) bool {
 		return r.Check == Check(creation.CheckImage) || r.Check == Check(creation.CheckQuota)
 	}
-	if slices.ContainsFunc(f.references, isMissing) {
+	if slices.ContainsFunc(f.references, isMissing) || slices.ContainsFunc(report, func(r Result) bool { return r.isProvisional }) {
 		return true
 	}
 	return slices.ContainsFunc(report.With(Warning, NotChecked), isAboutNewDisks) && len(f.request().NewDisks()) > 0

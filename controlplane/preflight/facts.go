@@ -3,6 +3,7 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
@@ -12,6 +13,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -28,6 +30,10 @@ type Facts struct {
 	members []*kubevirtv1.VirtualMachine
 	invalid error
 	unread  map[kind]string
+	// together has the other control planes that are checked with this one.
+	together []*Facts
+	// uncreatedMembers has the pods of the stored control planes that had no VM yet when the cluster was read.
+	uncreatedMembers []*capacity.Pod
 
 	// pods and vms have the control plane's label. pvcs covers the namespace.
 	pods        []corev1.Pod
@@ -49,24 +55,53 @@ type Facts struct {
 	references creation.Results
 }
 
-// Read collects the facts for a defaulted control plane, which need not exist. Lists are paged, so reader must not be a
-// cache. A denied permission is not an error; the affected checks become [NotChecked]. An image's
-// address is fetched only for this program's commands, whose reader is a [creation.User].
-func Read(ctx context.Context, reader client.Reader, resolve Resolver, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
+// Read collects the facts for defaulted control planes that are to run together, and need not exist. The results are in the
+// same order. Lists are paged, so reader must not be a cache. A denied permission is not an error; the affected checks become
+// [NotChecked]. An image's address is fetched only for this program's commands, whose reader is a [creation.User].
+func Read(ctx context.Context, reader client.Reader, resolve Resolver, planes ...*v1alpha1.VirtualizedControlPlane) ([]*Facts, error) {
 	c, err := readCluster(ctx, reader)
 	if err != nil {
 		return nil, err
 	}
-	if plane, err = withStoredAnnotations(ctx, reader, plane); err != nil {
-		return nil, err
-	}
-	f := newFacts(c, plane)
-	l := &lister{reader: reader, unread: f.unread}
-	forEach(ctx, l, listOf(kindPlanes, &v1alpha1.VirtualizedControlPlaneList{}), f.addOtherPlane)
+	var stored []v1alpha1.VirtualizedControlPlane
+	l := &lister{reader: reader, unread: c.unread}
+	forEach(ctx, l, listOf(kindPlanes, &v1alpha1.VirtualizedControlPlaneList{}), appendTo(&stored))
 	if l.err != nil {
 		return nil, l.err
 	}
-	return f, f.readNamespace(ctx, reader, resolve)
+	all := make([]*Facts, len(planes))
+	for i, plane := range planes {
+		if plane, err = withStoredAnnotations(ctx, reader, plane); err != nil {
+			return nil, err
+		}
+		all[i] = newFacts(c, plane)
+	}
+	for i, f := range all {
+		f.together = slices.Concat(all[:i], all[i+1:])
+		f.addOtherPlanes(stored)
+		if err := f.readNamespace(ctx, reader, resolve); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// addOtherPlanes prefers the specs that are being checked to the stored ones.
+func (f *Facts) addOtherPlanes(stored []v1alpha1.VirtualizedControlPlane) {
+	for _, other := range f.together {
+		f.addAddressesOf(other.plane)
+	}
+	for i := range stored {
+		other := &stored[i]
+		key := client.ObjectKeyFromObject(other)
+		if f.isChecked(key) {
+			continue
+		}
+		f.addAddressesOf(other)
+		if !f.cluster.created.Has(key) && other.DeletionTimestamp == nil {
+			f.uncreatedMembers = append(f.uncreatedMembers, newFacts(f.cluster, other).startingPods()...)
+		}
+	}
 }
 
 // withStoredAnnotations returns plane as it would be once applied. A manifest lacks the annotations in which the

@@ -131,7 +131,7 @@ func reportOf(t *testing.T, c client.Reader) Report {
 	t.Helper()
 	facts, err := Read(t.Context(), c, resolve, planeOf(t, c))
 	require.NoError(t, err)
-	return facts.Check()
+	return facts[0].Check()
 }
 
 // afterList calls hook after each successful list. The hook may edit the result or fail the call.

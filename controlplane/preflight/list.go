@@ -2,12 +2,15 @@ package preflight
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
 // kind is the display name of a list of objects.
@@ -37,9 +40,6 @@ const (
 	kindPriorityClass kind = "The PriorityClass"
 )
 
-// The limit exceeds the 150,000 pods that Kubernetes supports.
-const pageSize, maxPages = 500, 400
-
 // lister stops at the first retryable error.
 type lister struct {
 	reader client.Reader
@@ -60,25 +60,18 @@ func listOf(k kind, empty client.ObjectList, options ...client.ListOption) query
 
 // forEach visits objects one page at a time. A kind unknown to the cluster has no objects.
 func forEach[T runtime.Object](ctx context.Context, l *lister, q query, visit func(T)) {
-	next := ""
-	for pages := 0; pages < maxPages && l.err == nil; pages++ {
-		page := q.empty.DeepCopyObject().(client.ObjectList)
-		switch err := l.reader.List(ctx, page, append([]client.ListOption{client.Limit(pageSize), client.Continue(next)}, q.options...)...); {
-		case apierrors.IsForbidden(err):
-			l.unread[q.kind] = "cannot be listed: permission denied"
-			return
-		case isAbsent(err):
-			return
-		case err != nil:
-			l.err = fmt.Errorf("failed to list %s: %w", q.kind, err)
-			return
-		}
-		l.err = meta.EachListItem(page, func(o runtime.Object) error { visit(o.(T)); return nil })
-		if next = page.GetContinue(); next == "" {
-			return
-		}
+	if l.err != nil {
+		return
 	}
-	l.unread[q.kind] = "cannot be listed: too many objects"
+	err := hosting.ForEach(ctx, l.reader, q.empty, visit, q.options...)
+	switch {
+	case apierrors.IsForbidden(err):
+		l.unread[q.kind] = "cannot be listed: permission denied"
+	case errors.Is(err, hosting.ErrTooManyObjects):
+		l.unread[q.kind] = "cannot be listed: " + err.Error()
+	case err != nil && !isAbsent(err):
+		l.err = fmt.Errorf("failed to list %s: %w", q.kind, err)
+	}
 }
 
 func appendTo[T any](list *[]T) func(*T) { return func(o *T) { *list = append(*list, *o) } }

@@ -4,9 +4,9 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// macsOf returns a VM's MAC addresses, except those behind masquerade.
+// macsOf returns a VM's MAC addresses, except those behind masquerade. vm is nil if its template is invalid.
 func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
-	if vm.Spec.Template == nil {
+	if vm == nil || vm.Spec.Template == nil {
 		return nil
 	}
 	for _, nic := range vm.Spec.Template.Spec.Domain.Devices.Interfaces {
@@ -19,6 +19,13 @@ func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
 
 func (f *Facts) checkMACs() (r Report) {
 	own := map[string][]string{}
+	for _, other := range f.together {
+		for _, vm := range other.members {
+			for _, mac := range macsOf(vm) {
+				own[mac] = append(own[mac], "member "+vm.Namespace+"/"+vm.Name)
+			}
+		}
+	}
 	for _, vm := range f.members {
 		for _, mac := range macsOf(vm) {
 			if others := append(f.otherOwners(mac).names(), own[mac]...); len(others) > 0 {

@@ -10,20 +10,18 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
-// attachment summarizes a NetworkAttachmentDefinition.
+// attachment is the result of reading a NetworkAttachmentDefinition.
 type attachment struct {
-	namespace string
+	hosting.Attachment
 	// err is set if it is absent or forbidden.
-	err    error
-	config string
-	// device is the node resource that each interface consumes, if any.
-	device corev1.ResourceName
+	err error
 }
 
 // plugin is a CNI configuration or configuration list.
@@ -39,17 +37,11 @@ func (f *Facts) readAttachments(ctx context.Context, reader client.Reader) error
 		if n.Multus == nil {
 			continue
 		}
-		key := client.ObjectKey{Namespace: f.plane.Namespace, Name: n.Multus.NetworkName}
-		if namespace, name, found := strings.Cut(key.Name, "/"); found {
-			key = client.ObjectKey{Namespace: namespace, Name: name}
-		}
-		o := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}}
-		err := reader.Get(ctx, key, o)
+		a, err := hosting.ReadAttachment(ctx, reader, f.plane.Namespace, n.Multus.NetworkName)
 		if err != nil && !isAbsent(err) && !apierrors.IsForbidden(err) {
-			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", key, err)
+			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", a.Key, err)
 		}
-		config, _, _ := unstructured.NestedString(o.Object, "spec", "config")
-		f.attachments[n.Name] = attachment{key.Namespace, err, config, corev1.ResourceName(o.GetAnnotations()["k8s.v1.cni.cncf.io/resourceName"])}
+		f.attachments[n.Name] = attachment{a, err}
 	}
 	return nil
 }
@@ -99,7 +91,7 @@ var globalNamespaces = []string{"default", "openshift-multus", "openshift-sriov-
 func (f *Facts) checkIsolation(a attachment) Result {
 	isOpenShift := func(n corev1.Node) bool { return n.Labels["node.openshift.io/os_id"] != "" }
 	switch {
-	case a.namespace == f.plane.Namespace || slices.Contains(globalNamespaces, a.namespace):
+	case a.Key.Namespace == f.plane.Namespace || slices.Contains(globalNamespaces, a.Key.Namespace):
 		return Result{}
 	case slices.ContainsFunc(f.cluster.nodes, isOpenShift):
 		return Failed.Because("is in another namespace, which Multus refuses on OpenShift.").WithFix("create it in this namespace, or in default")
@@ -118,9 +110,9 @@ func (a attachment) check(nic kubevirtv1.Interface) Result {
 		return NotChecked.Because("cannot be read: permission denied.").WithFix(fixPermissions)
 	case a.err != nil:
 		return Failed.Because("does not exist.").WithFix("create it (requires Multus), or correct spec.networks")
-	case a.config == "":
+	case a.Config == "":
 		return NotChecked.Because("is configured by a file on the nodes.").WithFix("put the configuration into its spec.config")
-	case json.Unmarshal([]byte(a.config), &p) != nil:
+	case json.Unmarshal([]byte(a.Config), &p) != nil:
 		return Failed.Because("has an invalid CNI configuration.").WithFix("correct the JSON in its spec.config")
 	case len(p.Plugins) > 0:
 		p = p.Plugins[0]

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
@@ -33,6 +34,13 @@ func (f *Facts) checkQuota() (r Report) {
 	}
 	r = f.reportUnread(append([]kind{kindDrivers}, sizingKinds...)...)
 	besides := creation.Besides{Steady: f.steadyUsage(), Passing: f.installUsage()}
+	for _, other := range f.together {
+		if other.plane.Namespace == f.plane.Namespace && other.invalid == nil {
+			besides = other.request().AddTo(creation.Besides{
+				Steady: besides.Steady.Plus(1, other.steadyUsage()), Passing: besides.Passing.Plus(1, other.installUsage()),
+			}, f.cluster.storage())
+		}
+	}
 	r = append(r, reportFrom(f.request().CheckQuotas(f.cluster.storage(), f.quotas, besides))...)
 	return r.orPassed("Each ResourceQuota has room for the members and their installation.")
 }
@@ -40,15 +48,15 @@ func (f *Facts) checkQuota() (r Report) {
 // steadyUsage returns the quota that the members need beyond their current usage, apart from the claims of their disks.
 func (f *Facts) steadyUsage() quota.Amounts {
 	vmi := quota.Amounts{countVMIs: 1}
-	usage := quota.Amounts{}.Plus(len(f.members), f.launcher().usage().Plus(1, vmi))
+	usage := quota.Amounts{}.Plus(len(f.members), f.launcher().Resources().Usage().Plus(1, vmi))
 	for _, vm := range f.members {
 		if f.existingVM(vm.Name) == nil {
 			usage[countVMs]++
 		}
 	}
 	for i := range f.pods {
-		if !finished(&f.pods[i]) {
-			usage = usage.Plus(-1, podResources(&f.pods[i]).usage().Plus(1, vmi))
+		if !capacity.IsFinished(&f.pods[i]) {
+			usage = usage.Plus(-1, capacity.ResourcesOf(&f.pods[i]).Usage().Plus(1, vmi))
 		}
 	}
 	for _, d := range f.disks() {
@@ -64,7 +72,7 @@ func (f *Facts) steadyUsage() quota.Amounts {
 // target, CDI's prime PVC and scratch space. Members from an image need no media, but an importer for each new disk.
 func (f *Facts) installUsage() quota.Amounts {
 	if member.HasImage(f.plane) {
-		return quota.Amounts{}.Plus(len(f.request().NewDisks()), f.importer().usage())
+		return quota.Amounts{}.Plus(len(f.request().NewDisks()), f.importer().Usage())
 	}
 	waiting := len(f.members)
 	for _, m := range f.plane.Status.Members {
@@ -74,20 +82,8 @@ func (f *Facts) installUsage() quota.Amounts {
 	}
 	size, class := imagesource.VolumeSize(cmp.Or(f.ImageSize, 2*gibibyte), 0), vmpolicy.StorageClass(f.cluster.classes, "")
 	scratch := vmpolicy.StorageClass(f.cluster.classes, f.cluster.cdiConfig.Status.ScratchSpaceStorageClass)
-	perImport := quota.Amounts{countDataVolumes: 1}.Plus(1, f.importer().usage()).Plus(2, pvcUsage(class, size)).Plus(1, pvcUsage(scratch, size))
+	perImport := quota.Amounts{countDataVolumes: 1}.Plus(1, f.importer().Usage()).Plus(2, pvcUsage(class, size)).Plus(1, pvcUsage(scratch, size))
 	return quota.Amounts{}.Plus(max(waiting, 0), perImport)
-}
-
-// usage returns a pod's resources under every name that a quota can use.
-func (n resources) usage() quota.Amounts {
-	usage := quota.Amounts{corev1.ResourcePods: 1, "count/pods": 1}
-	for name, amount := range n.requests {
-		usage[name], usage["requests."+name] = amount, amount
-	}
-	for name, amount := range n.limits {
-		usage["limits."+name] = amount
-	}
-	return usage
 }
 
 func pvcUsage(class *storagev1.StorageClass, size int64) quota.Amounts {

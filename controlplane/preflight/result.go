@@ -28,6 +28,9 @@ const (
 
 // Result is one finding of a check. Tenants see Reason and Fix, which must not reveal other namespaces.
 type Result struct {
+	// ControlPlane is NAMESPACE/NAME if several were checked together.
+	ControlPlane string `json:"controlPlane,omitempty"`
+
 	Check  Check  `json:"check"`
 	Status Status `json:"status"`
 	Reason string `json:"reason"`
@@ -38,6 +41,8 @@ type Result struct {
 	command string
 	// isAwaited marks a failure that ends when an object arrives.
 	isAwaited bool
+	// isProvisional marks a warning that depends on other control planes.
+	isProvisional bool
 }
 
 // Because returns a result with this status and a formatted reason.
@@ -105,7 +110,11 @@ func (r Report) Verdict() string {
 func (r Report) WriteText(w io.Writer) error {
 	var text bytes.Buffer
 	for _, result := range r {
-		fmt.Fprintf(&text, "%-10s  %s: %s\n", result.Status, result.Check, result.Reason)
+		subject := string(result.Check)
+		if result.ControlPlane != "" {
+			subject = result.ControlPlane + ": " + subject
+		}
+		fmt.Fprintf(&text, "%-10s  %s: %s\n", result.Status, subject, result.Reason)
 		if result.Detail != "" {
 			fmt.Fprintf(&text, "%12sseen: %s\n", "", result.Detail)
 		}

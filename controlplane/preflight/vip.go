@@ -25,11 +25,9 @@ func addressesOf(plane *v1alpha1.VirtualizedControlPlane) []string {
 	return append(vipsOf(plane), staticAddressesOf(plane)...)
 }
 
-func (f *Facts) addOtherPlane(other *v1alpha1.VirtualizedControlPlane) {
-	if key := client.ObjectKeyFromObject(other); key != client.ObjectKeyFromObject(f.plane) {
-		for _, address := range addressesOf(other) {
-			f.otherPlanes[address] = append(f.otherPlanes[address], "VirtualizedControlPlane "+key.String())
-		}
+func (f *Facts) addAddressesOf(other *v1alpha1.VirtualizedControlPlane) {
+	for _, address := range addressesOf(other) {
+		f.otherPlanes[address] = append(f.otherPlanes[address], "VirtualizedControlPlane "+client.ObjectKeyFromObject(other).String())
 	}
 }
 

@@ -105,7 +105,13 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 	held := func(o *quorum.Objects) {
 		o.Hosts["host-0"].Annotations = map[string]string{markers.CordonedBy: "kernel"}
 	}
+	full := func(o *quorum.Objects) {
+		o.Instances[0].Status.Conditions[0].Message = "0/4 nodes are available: 1 Insufficient devices.kubevirt.io/kvm, 3 Insufficient memory. preemption: not eligible"
+	}
 	for want, edits := range map[string][]edit{
+		"no node is available with enough devices.kubevirt.io/kvm or memory; move":      {full},
+		"its disks are on host-0, which lacks .*memory; move other pods off that node":  {full, localDisk},
+		"no node is available; add a node on":                                           {full, taint("host-0", "other-team")},
 		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":                       {own},
 		"host-0, which the HostMaintenance \"kernel\" has cordoned; .*release host-0`$": {own, held},
 		"host-0, which is not ready during its maintenance; wait":                       {own, notReadyFor(time.Minute)},

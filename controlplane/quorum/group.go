@@ -4,6 +4,9 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
@@ -27,6 +30,8 @@ type Group struct {
 	Unverified string
 	// ConnectionProblem holds drains and rollouts back until the target cluster is connected.
 	ConnectionProblem problem.Problem
+	// Failover is the stored FailoverReady condition, or nil.
+	Failover *metav1.Condition
 	// OtherNodes is zero unless a target cluster is connected, and its last check is current.
 	OtherNodes OtherNodes
 	// Budgets names the PDBs that select its members.
@@ -52,6 +57,11 @@ type Group struct {
 
 // String returns NAMESPACE/NAME.
 func (g *Group) String() string { return g.Namespace + "/" + g.Name }
+
+// Key identifies the control plane.
+func (g *Group) Key() types.NamespacedName {
+	return types.NamespacedName{Namespace: g.Namespace, Name: g.Name}
+}
 
 // Member returns the named member, or nil.
 func (g *Group) Member(name string) *Member {

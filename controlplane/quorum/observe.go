@@ -119,6 +119,7 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 		progressing := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Progressing)
 		idle := []string{v1alpha1.ReasonUpToDate, v1alpha1.ReasonDisksDiffer, v1alpha1.ReasonExpandingDisks}
 		g.isRolloutBusy = progressing != nil && !slices.Contains(idle, progressing.Reason)
+		g.Failover = meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.FailoverReady)
 		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}

@@ -2,6 +2,8 @@ package quorum
 
 import (
 	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
@@ -10,6 +12,9 @@ import (
 
 // volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
 var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinity|volume node affinity conflict`)
+
+// insufficient matches the scheduler's words for a resource that nodes lack.
+var insufficient = regexp.MustCompile(`Insufficient ([\w./-]*\w)|Too many (pods)`)
 
 const seeScheduler = "see the scheduler's reason in the Events of its pod"
 
@@ -37,6 +42,9 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 		}
 		return problem.New(problem.NodeFailed, needs+failed[0]+", which has failed", remedy)
 	}
+	if p := o.resourceProblem(g, m, diskNode); p.Exists() {
+		return p
+	}
 	if diskNode != "" || volumeAffinityConflict.MatchString(m.SchedulerMessage()) {
 		return localDisksProblem(diskNode)
 	}
@@ -45,6 +53,28 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 		remedy = seeScheduler
 	}
 	return problem.New(problem.NoNode, "no node is available", remedy)
+}
+
+// resourceProblem applies if the scheduler names resources, and labels and taints allow a node. diskNode may be "".
+func (o *Objects) resourceProblem(g *Group, m *Member, diskNode string) problem.Problem {
+	var resources []string
+	for _, match := range insufficient.FindAllStringSubmatch(m.SchedulerMessage(), -1) {
+		resources = append(resources, match[1]+match[2])
+	}
+	hosts := o.Hosts
+	if diskNode != "" {
+		hosts = Hosts{diskNode: o.Hosts[diskNode]}
+	}
+	if len(resources) == 0 || !hosts.Spare(g, m) {
+		return problem.None
+	}
+	const smaller = "or make the member request less"
+	slices.Sort(resources)
+	short := strings.Join(slices.Compact(resources), " or ")
+	if diskNode != "" {
+		return problem.New(problem.LocalDisks, "its disks are on "+diskNode+", which lacks "+short, "move other pods off that node, "+smaller)
+	}
+	return problem.New(problem.NoNode, "no node is available with enough "+short, "move other pods off a node that has no member of "+g.Name+", add a node, "+smaller)
 }
 
 // localDisksProblem takes "" if the node of the disks is not known, as after its deletion.

@@ -79,7 +79,7 @@ const (
 	// maintenance. This is normal during a drain if there is no spare node.
 	ReasonAwaitingHost = "AwaitingHost"
 	// ReasonNoFreeHost, with status False, means that a member cannot be scheduled, and no maintenance explains that. The
-	// message has the scheduler's explanation.
+	// message has the scheduler's explanation and a remedy.
 	ReasonNoFreeHost = "NoFreeHost"
 	// ReasonSharedHost, with status False, means that two members are on the same node, so the failure of that node would
 	// take down both.
@@ -87,6 +87,29 @@ const (
 	// ReasonNotRunning, with status False, means that a member has no node for another reason, for example because it is
 	// powered off.
 	ReasonNotRunning = "NotRunning"
+)
+
+// Reasons of the [FailoverReady] condition. The message names the members, and what they would lack.
+const (
+	// ReasonRoomAvailable, with status True, means that every running member would get another node, in whatever order the
+	// pods from its node start. Members that are off are not judged.
+	ReasonRoomAvailable = "RoomAvailable"
+	// ReasonRoomUsedUp, with status False, means that a member has other nodes on which it may run, but that other pods have
+	// taken the room there, or might take it first. Free up resources or add a node. Only this reason raises an alert.
+	ReasonRoomUsedUp = "RoomUsedUp"
+	// ReasonNodeCordoned, with status False, means that a member would find no other node while some node is cordoned. That
+	// is normal during a maintenance.
+	ReasonNodeCordoned = "NodeCordoned"
+	// ReasonNoSpareNode, with status False, means that no other node would take a member even if it were empty, as when
+	// each node has a member already.
+	ReasonNoSpareNode = "NoSpareNode"
+	// ReasonLocalDisks, with status False, means that a member cannot move, because only its own node can reach its volumes.
+	ReasonLocalDisks = "LocalDisks"
+	// ReasonNoMemberRunning, with status Unknown, means that no member is on a node.
+	ReasonNoMemberRunning = "NoMemberRunning"
+	// ReasonFailoverNotChecked, with status Unknown, means that the controller has been unable to list the nodes and pods for
+	// several minutes.
+	ReasonFailoverNotChecked = "NotChecked"
 )
 
 // Reasons of the [Installing] condition. If several reasons apply, the condition has the first of them.
@@ -258,8 +281,9 @@ const (
 	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. The
 	// message has the command that confirms.
 	ReasonConfirmationRequired = "ConfirmationRequired"
-	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a member would find no node with
-	// its new size.
+	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a running member might find no
+	// node with its new size or placement. It goes on when there is room. The message says what is short, and has the command
+	// that confirms the restart anyway.
 	ReasonInsufficientCapacity = "InsufficientCapacity"
 	// ReasonAddressesLost, with status True, means that the rollout has stopped, because a member looks healthy but has
 	// none of its earlier IP addresses. Correct the network, or confirm the new addresses with the command in the message.

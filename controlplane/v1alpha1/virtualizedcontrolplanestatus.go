@@ -48,6 +48,9 @@ const (
 	Provisioned = "Provisioned"
 	// Placed means that each member has a node of its own.
 	Placed = "Placed"
+	// FailoverReady means that each running member could start on another node if its own were lost, although the other
+	// pods from that node compete for the room. It follows the cluster within five minutes.
+	FailoverReady = "FailoverReady"
 	// Installing means that a member is being installed, or is waiting for an installer.
 	Installing = "Installing"
 	// Available means that a quorum of members is known to work. The status is unknown if there is no evidence either way.

@@ -45,7 +45,7 @@ func isWarning(c metav1.Condition) bool {
 		return slices.Contains([]string{
 			v1alpha1.ReasonQuorumLost, v1alpha1.ReasonSharedHost, v1alpha1.ReasonNoFreeHost, v1alpha1.ReasonGuestAgentNotConnected,
 			v1alpha1.ReasonFindings, v1alpha1.ReasonEtcdNotVerified, v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost,
-			v1alpha1.ReasonInsufficientCapacity,
+			v1alpha1.ReasonInsufficientCapacity, v1alpha1.ReasonRoomUsedUp,
 		}, c.Reason)
 	}
 }
@@ -112,10 +112,6 @@ func (s *scope) describeWait(m *quorum.Member) string {
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.
 func (s *scope) placementAdvice(m *quorum.Member) string {
-	// Labels and taints allow a node, so it most likely lacks resources.
-	if m.Cause() != problem.LocalISO && s.isAboutToBeScheduled(m) {
-		return "if other pods have taken its room, set spec.priorityClassName to a class that preempts"
-	}
 	if m.Cause() == problem.NoNode {
 		return m.HealthProblem.Remedy
 	}

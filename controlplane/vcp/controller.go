@@ -56,6 +56,8 @@ type Reconciler struct {
 	hashCost      int
 	cachedBinding bindingLookup
 	secrets       *secretWatch
+	room          roomLedger
+	failover      failoverConditions
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map
 	// propagation maps the UID of a terminating control plane to the garbage collector's finalizer that it had.
@@ -109,6 +111,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		return err
 	}
 	if err := r.watchSecrets(mgr, b); err != nil {
+		return err
+	}
+	if err := r.watchFailover(mgr, b); err != nil {
 		return err
 	}
 	return b.WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).
@@ -221,8 +226,8 @@ func (s *scope) reconcile(ctx context.Context) error {
 	}
 	userDataErr := s.checkUserData(ctx) // the rollout needs the result
 	s.rollout = s.newRollout()
-	next := s.rollout.next()
-	err := errors.Join(s.applyChanges(ctx, &next), userDataErr, s.failedMoves())
+	next, roomErr := s.nextStep(ctx)
+	err := errors.Join(s.applyChanges(ctx, &next), userDataErr, roomErr, s.failedMoves())
 	if !isConflict(err) { // like the status, the list must not come from stale objects
 		err = errors.Join(err, s.recordUsedMembers(ctx))
 	}

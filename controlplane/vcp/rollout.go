@@ -38,6 +38,8 @@ type candidate struct {
 	lostAddresses bool
 	// blocker is why the rollout should not restart it although quorum may allow that.
 	blocker problem.Problem
+	// roomHold is zero unless it has been found that its next pod might get no node.
+	roomHold step
 }
 
 func (c candidate) isOutdated() bool {
@@ -188,6 +190,9 @@ func (r *rollout) updateStep(c candidate) step {
 		}
 		return s
 	}
+	if c.roomHold != (step{}) {
+		return c.roomHold
+	}
 	if c.oldTemplate {
 		s.verb = update
 		s.message = c.Name + " is being updated"
@@ -209,6 +214,18 @@ func (r *rollout) updateStep(c candidate) step {
 		s.unattended = c.onlyHangs()
 	}
 	return s
+}
+
+// stoppedForNewTemplate returns the running member that the step takes down, or prepares to, for a new template, or nil.
+func (r *rollout) stoppedForNewTemplate(s step) *candidate {
+	i := slices.IndexFunc(r.members, func(c candidate) bool { return c.Member == s.member })
+	if i < 0 || !s.member.MayVote() || s.member.Instance == "" {
+		return nil
+	}
+	if c := &r.members[i]; s.verb == update || s.verb == evict && c.oldVMI {
+		return c
+	}
+	return nil
 }
 
 // onlyHangs reports whether nobody has asked for the member's restart.

@@ -71,7 +71,7 @@ func (s *scope) buildStatus(conditions ...metav1.Condition) v1alpha1.Virtualized
 		status.Members = append(status.Members, s.memberStatus(m))
 	}
 	status.HealthyMembers = int32(s.group.Count((*quorum.Member).Healthy)) //nolint:gosec // a control plane has few members
-	for _, c := range conditions {
+	for _, c := range append(conditions, s.failoverReady()...) {
 		c.ObservedGeneration, c.LastTransitionTime, c.Message = s.Plane.Generation, *apiTime(s.now), fmt.Sprintf("%.4000s", c.Message)
 		meta.SetStatusCondition(&status.Conditions, c)
 	}
@@ -161,7 +161,7 @@ func isTransition(previous, c metav1.Condition) bool {
 	switch {
 	case previous.Type == "":
 		return isWarning(c)
-	case c.Reason == v1alpha1.ReasonConfirmationRequired, c.Reason == v1alpha1.ReasonAddressesLost: // the message has the token
+	case c.Reason == v1alpha1.ReasonConfirmationRequired, c.Reason == v1alpha1.ReasonAddressesLost, c.Reason == v1alpha1.ReasonInsufficientCapacity: // the message has the token
 		return previous.Message != c.Message
 	default:
 		return previous.Status != c.Status || previous.Reason != c.Reason

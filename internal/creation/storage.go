@@ -41,16 +41,25 @@ func (r *Request) CheckQuotas(s *quota.Storage, quotas []corev1.ResourceQuota, b
 
 func (r *Request) demand(s *quota.Storage, besides Besides) demand {
 	disks := r.NewDisks()
-	steady, passing, largest := besides.Steady, besides.Passing, quota.Amounts{}
+	largest := quota.Amounts{}
 	for _, disk := range disks {
-		steady = steady.Plus(1, s.Resolve(disk.Spec.Storage).Usage())
-		certain, possible := s.Temporary(disk)
-		passing = passing.Plus(1, possible)
+		certain, _ := s.Temporary(disk)
 		for name, amount := range certain {
 			largest[name] = max(largest[name], amount)
 		}
 	}
-	return demand{steady: steady, oneAtATime: steady.Plus(1, largest), allAtOnce: steady.Plus(1, passing), freed: r.freed(disks)}
+	all := r.AddTo(besides, s)
+	return demand{steady: all.Steady, oneAtATime: all.Steady.Plus(1, largest), allAtOnce: all.Steady.Plus(1, all.Passing), freed: r.freed(disks)}
+}
+
+// AddTo adds the claims of the new disks to what is needed besides.
+func (r *Request) AddTo(besides Besides, s *quota.Storage) Besides {
+	for _, disk := range r.NewDisks() {
+		_, possible := s.Temporary(disk)
+		besides.Steady = besides.Steady.Plus(1, s.Resolve(disk.Spec.Storage).Usage())
+		besides.Passing = besides.Passing.Plus(1, possible)
+	}
+	return besides
 }
 
 // freed returns the usage of the claims that are deleted first, and of those that exist of unfinished disks, which the

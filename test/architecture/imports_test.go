@@ -32,6 +32,7 @@ var (
 	// withoutIO are the packages that only compute.
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "consent", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
+		"controlplane/capacity",
 		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy", "redfish/oem",
 		"internal/network", "internal/nodedrain", "internal/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
 		cmdutil + "/vmsize",

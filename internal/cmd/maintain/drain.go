@@ -23,7 +23,8 @@ import (
 
 const checkDrainHelp = `Checks whether you can drain all the given nodes now, without taking down a
 control plane that runs in VMs on them. The command lists the VMs of those
-control planes, and says what would block the drain. It changes nothing.
+control planes, says what would block the drain, and warns of VMs that would stay
+down until their node returns. It changes nothing.
 
 The exit code is 0 if the drain is safe, 3 if it is not, 1 if the check could
 not run, and 2 if the command line is invalid.`
@@ -84,7 +85,8 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		}
 		blockers = trial.blockers
 	}
-	warnings := slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes), trial.warnings())
+	warnings := slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes),
+		c.describeStranded(ctx, cluster, nodes), trial.warnings())
 	return &DrainCheck{
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(problem.Messages(blockers)), blockers: blockers,
 		ControlPlanes: c.describePlanes(affected, guardReachable),
@@ -97,7 +99,7 @@ func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings 
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
 			if host := cluster.Hosts.WithDisksOf(m); slices.Contains(nodes, host) {
-				warnings = append(warnings, fmt.Sprintf("%s has the disks of member %s of %s, which stays down until the node returns; "+
+				warnings = append(warnings, fmt.Sprintf("%s has the disks of member %s of %s, so "+
 					"replace the member before you retire or wipe the node", host, m.Name, g))
 			}
 		}
@@ -198,6 +200,7 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 		c.printf("warning: HostMaintenance %s is active, and only one node is under maintenance at a time: %s", other.Name, describeProgress(other.Status))
 	}
 	c.printLines("warning: ", cluster.Warnings(nodes))
+	c.printLines("warning: ", c.describeStranded(ctx, cluster, slices.Collect(slices.Chunk(nodes, 1))...))
 	c.printf("HostMaintenance %s is valid and was not created (dry run)", m.Name)
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -22,7 +23,7 @@ import (
 // preflightFlags holds the preflight flags and the files they name.
 type preflightFlags struct {
 	Options
-	// Manifest has the control plane. Its namespace defaults to the kubeconfig's.
+	// Manifest has the control planes. Their namespace defaults to the kubeconfig's.
 	Manifest *Manifest
 	Output   cmdutil.Format
 	// Strict also counts warnings and skipped checks as findings.
@@ -41,7 +42,8 @@ exits with 3 if a check has failed.
 
 For a control plane that runs in VMs, give the manifest of its
 VirtualizedControlPlane with -f. The command checks the nodes, storage, networks
-and DNS names that it needs, without applying it. Two further checks create
+and DNS names that it needs, without applying it. If you give several control
+planes, it also checks that they fit together. Two further checks create
 temporary objects, so you must ask for them: --latency-image measures whether
 the storage is fast enough for etcd, and --rehearse boots an ISO in a temporary
 VM.
@@ -95,7 +97,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 func (o *preflightFlags) addTo(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringArrayVarP(&o.files, "filename", "f", nil,
-		"Read the VirtualizedControlPlane, and any objects that it needs, from this `FILE`. You can repeat the flag. Use - for standard input.")
+		"Read the VirtualizedControlPlanes, and any objects that they need, from this `FILE`. You can repeat the flag. Use - for standard input.")
 	cmdutil.AddNamespaceFlag(cmd,
 		"Check the control plane as if it were in this `NAMESPACE`. The default comes from the file, or else from the kubeconfig context.")
 	cmdutil.AddOutputFlag(cmd, &o.Output)
@@ -204,8 +206,8 @@ func (o *preflightFlags) writeReport(cmd *cobra.Command, report preflight.Report
 }
 
 func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
-	o.Manifest.moveTo(cmp.Or(o.Manifest.Plane.GetNamespace(), c.Namespace))
-	plane, err := o.Manifest.admit(ctx, c.Client)
+	o.Manifest.move("", c.Namespace)
+	planes, err := o.Manifest.admitAll(ctx, c.Client)
 	if err != nil {
 		return err
 	}
@@ -218,7 +220,7 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 		o.BMC.TLS.RootCAs.AddCert(certificate)
 	}
 	prober := Prober{Options: o.Options, Client: c.Client, Applied: applied, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
-	report, err := prober.Run(ctx, plane)
+	report, err := prober.Run(ctx, planes...)
 	// An interrupted rehearsal still says what held it up, and whether it has cleaned up.
 	if err != nil && (!o.Rehearsal.Enabled || report == nil) {
 		return err
@@ -234,10 +236,13 @@ func readManifest(paths []string, cmd *cobra.Command) (*Manifest, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--filename: %w", err)
 	}
-	own, flag := manifest.Plane.GetNamespace(), cmd.Flag("namespace").Value.String()
-	if own != "" && flag != "" && own != flag {
-		cmdutil.Warn(cmd, fmt.Sprintf("--namespace %s overrides the namespace %q in the file", flag, own))
+	named, flag := manifest.namespaces(), cmd.Flag("namespace").Value.String()
+	if flag != "" && len(named) > 1 {
+		return nil, fmt.Errorf("--namespace cannot override the several namespaces of the control planes: %s", strings.Join(named, ", "))
 	}
-	manifest.moveTo(cmp.Or(flag, own))
+	if flag != "" && len(named) == 1 && named[0] != flag {
+		cmdutil.Warn(cmd, fmt.Sprintf("--namespace %s overrides the namespace %q in the file", flag, named[0]))
+		manifest.move(named[0], flag)
+	}
 	return manifest, nil
 }

@@ -14,9 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/json"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
@@ -26,9 +28,8 @@ var manifestLimits = inputfile.Limits{Bytes: 16 << 20, Nodes: 500_000}
 
 // Manifest is the content of the files that the user would apply together.
 type Manifest struct {
-	// Plane is their only VirtualizedControlPlane.
-	Plane  *unstructured.Unstructured
-	Others []*unstructured.Unstructured
+	// Planes has at least one VirtualizedControlPlane.
+	Planes, Others []*unstructured.Unstructured
 }
 
 // readFiles takes - for standard input.
@@ -85,32 +86,63 @@ func newManifest(objects []*unstructured.Unstructured) (*Manifest, error) {
 			others = append(others, o)
 		}
 	}
-	if len(planes) != 1 {
-		return nil, fmt.Errorf("expected one VirtualizedControlPlane, found %d", len(planes))
+	if len(planes) == 0 {
+		return nil, errors.New("found no VirtualizedControlPlane")
 	}
-	return &Manifest{Plane: planes[0], Others: others}, nil
+	return &Manifest{Planes: planes, Others: others}, nil
 }
 
-// moveTo puts the control plane into a namespace, together with the objects that name the same one as it does.
-func (m *Manifest) moveTo(namespace string) {
-	for _, o := range m.Others {
-		if o.GetNamespace() == m.Plane.GetNamespace() {
-			o.SetNamespace(namespace)
+// namespaces returns those that the control planes name.
+func (m *Manifest) namespaces() []string {
+	named := sets.New[string]()
+	for _, plane := range m.Planes {
+		named.Insert(plane.GetNamespace())
+	}
+	return sets.List(named.Delete(""))
+}
+
+// move puts the objects of one namespace into another, if a control plane is among them. "" stands for those that name none.
+func (m *Manifest) move(from, to string) {
+	isMoved := func(o *unstructured.Unstructured) bool { return o.GetNamespace() == from }
+	if !slices.ContainsFunc(m.Planes, isMoved) {
+		return
+	}
+	for _, o := range slices.Concat(m.Planes, m.Others) {
+		if isMoved(o) {
+			o.SetNamespace(to)
 		}
 	}
-	m.Plane.SetNamespace(namespace)
+}
+
+// admitAll requires that every control plane has its namespace.
+func (m *Manifest) admitAll(ctx context.Context, c client.Client) ([]*v1alpha1.VirtualizedControlPlane, error) {
+	var planes []*v1alpha1.VirtualizedControlPlane
+	seen := sets.New[client.ObjectKey]()
+	for _, manifest := range m.Planes {
+		key := client.ObjectKeyFromObject(manifest)
+		if seen.Has(key) {
+			return nil, cmdutil.UsageError(fmt.Errorf("--filename: VirtualizedControlPlane %s is given twice", key))
+		}
+		seen.Insert(key)
+		plane, err := m.admit(ctx, c, manifest)
+		if err != nil {
+			return nil, err
+		}
+		planes = append(planes, plane)
+	}
+	return planes, nil
 }
 
 // admit is [Admit] for a file that may also create the control plane's namespace.
-func (m *Manifest) admit(ctx context.Context, c client.Client) (*v1alpha1.VirtualizedControlPlane, error) {
-	namespace := m.Plane.GetNamespace()
-	plane, err := Admit(ctx, c, m.Plane)
+func (m *Manifest) admit(ctx context.Context, c client.Client, manifest *unstructured.Unstructured) (*v1alpha1.VirtualizedControlPlane, error) {
+	namespace := manifest.GetNamespace()
+	plane, err := Admit(ctx, c, manifest)
 	createsNamespace := slices.ContainsFunc(m.Others, func(o *unstructured.Unstructured) bool { return o.GetKind() == "Namespace" && o.GetName() == namespace })
 	if !apierrors.IsNotFound(err) || !createsNamespace {
 		return plane, err
 	}
 	// A dry run needs a namespace that exists. Every cluster has this one, and no control planes in it.
-	elsewhere := m.Plane.DeepCopy()
+	elsewhere := manifest.DeepCopy()
 	elsewhere.SetNamespace(metav1.NamespacePublic)
 	if plane, err = Admit(ctx, c, elsewhere); err != nil {
 		return nil, err

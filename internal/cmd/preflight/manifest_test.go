@@ -11,12 +11,12 @@ import (
 
 func parse(text string) (*Manifest, error) { return readFiles([]string{"-"}, strings.NewReader(text)) }
 
-func FuzzAFileHasOneControlPlane(f *testing.F) {
+func FuzzAFileHasAControlPlane(f *testing.F) {
 	const plane = "kind: VirtualizedControlPlane\n"
 	for text, valid := range map[string]bool{
 		"# empty\n---\nkind: Secret\n---\n" + plane: true,
 		"kind: List\nitems:\n- " + plane:            true, "kind: Secret\r---\r" + plane: true,
-		"": false, "{": false, plane + plane: false, plane + "---\n" + plane: false,
+		"": false, "{": false, plane + plane: false, plane + "---\n" + plane: true,
 	} {
 		_, err := parse(text)
 		require.Equal(f, valid, err == nil, text)
@@ -46,7 +46,7 @@ func TestUnquotedNameErrorSuggestsQuotes(t *testing.T) {
 	for _, name := range []string{"0123", "yes"} {
 		manifest, err := parse("kind: VirtualizedControlPlane\nmetadata:\n  name: " + name)
 		require.NoError(t, err)
-		_, err = Admit(t.Context(), nil, manifest.Plane)
+		_, err = Admit(t.Context(), nil, manifest.Planes[0])
 		require.ErrorContains(t, err, "metadata.name is missing or not a string; quote")
 	}
 }

@@ -36,7 +36,7 @@ const bundle = `
 func TestObjectsInTheFileCountAsApplied(t *testing.T) {
 	manifest, err := parse(bundle)
 	require.NoError(t, err)
-	manifest.moveTo("site")
+	manifest.move(manifest.Planes[0].GetNamespace(), "site")
 	stored := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: "site", Name: "raised"}}
 	stored.Status.Used = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("2")}
 	c, warnings := withPending(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(stored).Build(), manifest.Others, "site")

@@ -38,12 +38,28 @@ type Prober struct {
 	Dial            func(ctx context.Context, network, address string) (net.Conn, error)
 }
 
-// Run runs all checks on a control plane returned by [Admit].
-func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
-	facts, err := preflight.Read(ctx, &creation.User{Client: p.Applied, FindController: install.ControllerIdentity}, p.Resolve, plane)
+// Run runs all checks on control planes returned by [Admit], which are to run together.
+func (p *Prober) Run(ctx context.Context, planes ...*v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
+	facts, err := preflight.Read(ctx, &creation.User{Client: p.Applied, FindController: install.ControllerIdentity}, p.Resolve, planes...)
 	if err != nil {
 		return nil, err
 	}
+	var all preflight.Report
+	for i, plane := range planes {
+		for _, result := range p.check(ctx, plane, facts[i]) {
+			if len(planes) > 1 {
+				result.ControlPlane = client.ObjectKeyFromObject(plane).String()
+			}
+			all = append(all, result)
+		}
+		if ctx.Err() != nil {
+			break
+		}
+	}
+	return all, ctx.Err()
+}
+
+func (p *Prober) check(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, facts *preflight.Facts) preflight.Report {
 	var report preflight.Report
 	report.Add("controller", p.checkController(ctx)...)
 	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
@@ -61,5 +77,5 @@ func (p *Prober) Run(ctx context.Context, plane *v1alpha1.VirtualizedControlPlan
 	if p.Rehearsal.Enabled {
 		report = append(report, p.rehearse(ctx, plane, report.With(preflight.Failed))...)
 	}
-	return report, ctx.Err()
+	return report
 }

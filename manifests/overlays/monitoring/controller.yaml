@@ -141,6 +141,18 @@ spec:
               A drain of a node of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} would not
               finish ({{ $labels.reason }}). `kubevirt-redfish status` prints the cause and its remedy.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishdrainblocked
+        # The controller reports another reason for local disks, without a spare node, and while a node is cordoned.
+        - alert: KubeVirtRedfishNoFailoverRoom
+          expr: max by (namespace, control_plane_namespace, control_plane) (kubevirt_redfish_control_plane_failover_ready{reason="RoomUsedUp"}) == 0
+          for: 30m
+          labels: {severity: warning}
+          annotations:
+            summary: A member might not start elsewhere if its node were lost.
+            description: >-
+              Other pods have taken the room that a member of control plane
+              {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} would need on another node. Its condition
+              FailoverReady says what is short.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishnofailoverroom
         - alert: KubeVirtRedfishChangeStalled
           expr: max by (namespace, control_plane_namespace, control_plane, reason) (kubevirt_redfish_control_plane_stalled) == 1
           for: 15m

@@ -175,6 +175,21 @@ tests:
         exp_samples:
           - {value: 1, labels: '{alertname="KubeVirtRedfishEtcdNotVerified", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
 
+  - name: failover room is used up, which is no alert for local disks, without a spare node or during a maintenance
+    interval: 1m
+    input_series:
+      - *up
+      - {series: 'kubevirt_redfish_control_plane_failover_ready{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", reason="RoomUsedUp"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_failover_ready{control_plane="local", namespace="bmc", reason="LocalDisks"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_failover_ready{control_plane="small", namespace="bmc", reason="NoSpareNode"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_failover_ready{control_plane="drained", namespace="bmc", reason="NodeCordoned"}', values: 0x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 29m, exp_samples: []}
+      - expr: *firing
+        eval_time: 30m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishNoFailoverRoom", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
+
   - name: a change is stalled, another is confirmed in time, and a third is only slow
     interval: 1m
     input_series:

@@ -1,0 +1,100 @@
+package preflight
+
+import (
+	"slices"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// checkSharedRoom returns nothing if the members start in any order, also beside those of other control planes.
+func (f *Facts) checkSharedRoom() Report {
+	room, own := f.cluster.capacity, f.startingPods()
+	if len(own) == 0 {
+		return nil
+	}
+	if room.Start(own...).IsImpossible() {
+		return Report{Failed.Because("The members do not fit on the nodes that their disks and spec.placement allow.").WithFix(fixRoom)}
+	}
+	var together []*capacity.Pod
+	for _, other := range f.together {
+		together = append(together, other.startingPods()...)
+	}
+	if len(together) > 0 && room.Start(slices.Concat(own, together)...).IsImpossible() {
+		return Report{Failed.Because("The control planes that are checked together do not all fit.").WithFix(fixRoom).withDetail(planesOf(together))}
+	}
+	if short := room.Admit(own, together); short.Exists() {
+		return Report{Warning.Because("The members may fit only in some orders of starting: if one comes at the wrong moment, %s.", short).
+			WithFix(fixRoom).withDetail(planesOf(together))}
+	}
+	off := f.podsOfMembersThatAreOff()
+	if unread := f.reportUnread(kindAllVMs, kindPlanes); unread != nil || len(off) == 0 {
+		return unread
+	}
+	if short := room.Admit(own, slices.Concat(together, off)); short.Exists() {
+		result := Warning.Because("The members are certain to fit only while members of other control planes stay off, because they compete for %s.", short.Lacking()).
+			WithFix(fixRoom).withDetail(planesOf(off))
+		result.isProvisional = true
+		return Report{result}
+	}
+	return nil
+}
+
+// startingPods leaves out the members that run as the spec says, because they stay where they are.
+func (f *Facts) startingPods() (pods []*capacity.Pod) {
+	if f.invalid != nil {
+		return nil
+	}
+	for _, vm := range f.members {
+		pod, existing := f.podOf(vm), f.existingVM(vm.Name)
+		if existing != nil {
+			if vmpolicy.Revision(existing) == vmpolicy.Revision(vm) && f.cluster.capacity.PodOf(pod.Member) != nil {
+				continue
+			}
+			pod.Claims = capacity.NextClaims(existing, nil)
+		}
+		for i := range f.pvcs {
+			if f.pvcs[i].Labels[record.PersistentStateLabel] == vm.Name {
+				pod.Claims = append(pod.Claims, f.pvcs[i].Name)
+			}
+		}
+		pods = append(pods, pod)
+	}
+	return pods
+}
+
+// podsOfMembersThatAreOff covers the control planes that are not being checked, and includes members that wait for a node.
+func (f *Facts) podsOfMembersThatAreOff() []*capacity.Pod {
+	return slices.DeleteFunc(slices.Concat(f.cluster.offMembers, f.uncreatedMembers), func(p *capacity.Pod) bool { return f.isChecked(p.Plane) })
+}
+
+// isChecked reports whether the spec of a control plane is being checked, so that its stored one does not count.
+func (f *Facts) isChecked(plane client.ObjectKey) bool {
+	hasKey := func(other *Facts) bool { return client.ObjectKeyFromObject(other.plane) == plane }
+	return hasKey(f) || slices.ContainsFunc(f.together, hasKey)
+}
+
+// addMember must be called after the pods have been added.
+func (c *cluster) addMember(vm *kubevirtv1.VirtualMachine) {
+	plane := hosting.KeyOf(vm)
+	if plane.Name == "" || vm.Spec.Template == nil || vm.DeletionTimestamp != nil {
+		return
+	}
+	c.created.Insert(plane)
+	if c.capacity.PodOf(capacity.Member{Plane: plane, VM: vm.Name}) == nil {
+		c.offMembers = append(c.offMembers, capacity.LauncherOfVM(vm, &c.kubeVirt.Spec.Configuration).Pod())
+	}
+}
+
+func planesOf(pods []*capacity.Pod) string {
+	var names []string
+	for _, p := range pods {
+		names = append(names, "control plane "+p.Plane.String())
+	}
+	return joinTruncated(slices.Compact(names))
+}

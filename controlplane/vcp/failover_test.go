@@ -1,0 +1,86 @@
+package vcp
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+// asScheduled gives the members' pods what the cache leaves out.
+func asScheduled(o *quorum.Objects) {
+	for i := range o.Launchers {
+		o.Launchers[i].Spec.Affinity, o.Launchers[i].Spec.Containers = o.Instances[i].Spec.Affinity, requesting("16Gi")
+	}
+}
+
+func (s *testEnv) requireFailover(status metav1.ConditionStatus, reason string) string {
+	s.Helper()
+	conditions, err := s.reconciler.checkFailover(s.Context())
+	require.NoError(s, err)
+	s.reconciler.failover.publish(conditions, func(client.ObjectKey) {})
+	s.settle()
+	return s.requireCondition(v1alpha1.FailoverReady, status, reason)
+}
+
+func TestFailoverReadySaysWhyAMemberWouldStayDown(t *testing.T) {
+	s := newTestEnv(t, asScheduled)
+	s.requireFailover("False", v1alpha1.ReasonNoSpareNode)
+
+	spare := fixture.Host(3)
+	require.NoError(t, s.client.Create(t.Context(), spare))
+	s.requireFailover("True", v1alpha1.ReasonRoomAvailable)
+	require.NotContains(t, s.warnings(), "FailoverReady")
+
+	large := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}, Spec: corev1.PodSpec{NodeName: spare.Name, Containers: requesting("120Gi")}}
+	require.NoError(t, s.client.Create(t.Context(), large))
+	require.Equal(t, "prod-0, prod-1, prod-2: if the member's node is lost, no node on which it may run has enough free memory",
+		s.requireFailover("False", v1alpha1.ReasonRoomUsedUp))
+	require.Contains(t, s.warnings(), v1alpha1.ReasonRoomUsedUp)
+
+	cordoned := fixture.Host(4)
+	cordoned.Spec.Unschedulable = true
+	require.NoError(t, s.client.Create(t.Context(), cordoned))
+	s.requireFailover("False", v1alpha1.ReasonNodeCordoned)
+
+	t.Log("a new leader keeps the condition until its first round")
+	s.reconciler.failover.Store(nil)
+	s.settle()
+	s.requireCondition(v1alpha1.FailoverReady, "False", v1alpha1.ReasonNodeCordoned)
+}
+
+func TestFailoverFollowsTheClusterWithinFiveMinutesOrSaysThatItCannot(t *testing.T) {
+	s := newTestEnv(t, asScheduled)
+	synctest.Test(t, func(t *testing.T) {
+		outage := time.Now().Add(3 * time.Minute)
+		s.reconciler.Live = interceptor.NewClient(s.client.(client.WithWatch), interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if time.Now().After(outage) {
+					return errors.New("unavailable")
+				}
+				return c.List(ctx, list, options...)
+			},
+		})
+		reasons := make(chan string, 10)
+		go s.reconciler.runFailoverRounds(t.Context(), nil, func(key client.ObjectKey) { reasons <- (*s.reconciler.failover.Load())[key].Reason })
+		require.Equal(t, v1alpha1.ReasonNoSpareNode, <-reasons)
+
+		require.NoError(t, s.client.Create(t.Context(), fixture.Host(3)))
+		require.Equal(t, v1alpha1.ReasonRoomAvailable, <-reasons)
+		lastRound := time.Now()
+		require.Equal(t, v1alpha1.ReasonFailoverNotChecked, <-reasons)
+		require.Greater(t, time.Since(lastRound), failoverPeriod, "one failed round changes nothing")
+		require.LessOrEqual(t, time.Since(lastRound), 5*time.Minute)
+	})
+}

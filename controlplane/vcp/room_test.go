@@ -1,0 +1,180 @@
+package vcp
+
+import (
+	"context"
+	"regexp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+)
+
+func requesting(memory string) []corev1.Container {
+	return []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)}}}}
+}
+
+// fillNodes leaves 28Gi on each of the members' nodes, and returns a function that frees the rest again.
+func (s *testEnv) fillNodes() (free func()) {
+	for i := range 3 {
+		node := fixture.Host(i).Name
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: node}, Spec: corev1.PodSpec{NodeName: node, Containers: requesting("100Gi")}}
+		require.NoError(s, s.client.Create(s.Context(), pod))
+	}
+	return func() {
+		require.NoError(s, s.client.DeleteAllOf(s.Context(), &corev1.Pod{}, client.InNamespace("foreign")))
+	}
+}
+
+// countPodLists counts the lists of all pods from now on.
+func (s *testEnv) countPodLists() *int {
+	lists := new(int)
+	s.reconciler.Live = interceptor.NewClient(s.client.(client.WithWatch), interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if _, isPods := list.(*corev1.PodList); isPods {
+				*lists++
+			}
+			return c.List(ctx, list, options...)
+		},
+	})
+	return lists
+}
+
+func (s *testEnv) skip(d time.Duration) {
+	now := s.reconciler.Now().Add(d)
+	s.reconciler.Now = func() time.Time { return now }
+}
+
+func (s *testEnv) requireHeldForRoom() string {
+	s.Helper()
+	require.Empty(s, s.evicted)
+	require.Empty(s, s.updated())
+	message := s.requireCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonInsufficientCapacity)
+	require.NotContains(s, message, "foreign")
+	return message
+}
+
+func grow(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Memory = "40Gi" }
+
+func TestMemberThatWouldNotFitKeepsRunningUntilThereIsRoom(t *testing.T) {
+	s := newTestEnv(t)
+	free, lists := s.fillNodes(), s.countPodLists()
+	s.changeSpec(grow)
+	require.Contains(t, s.requireHeldForRoom(), "prod-0 keeps running, because with the new spec no node on which it may run has enough free memory")
+
+	free()
+	s.skip(roomRecheck - time.Second)
+	s.settle()
+	require.Equal(t, 1, *lists, "a rollout that waits does not list the pods at every reconcile")
+	s.skip(time.Second)
+	s.settle()
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestHoldForRoomEndsWithItsOwnConfirmation(t *testing.T) {
+	s := newTestEnv(t)
+	s.fillNodes()
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		grow(spec)
+		spec.Networks[0].Name = "vlan"
+	})
+	confirm := func(message string) {
+		s.annotate(markers.Confirm, regexp.MustCompile(`confirm=(\S+)`).FindStringSubmatch(message)[1])
+	}
+	confirm(s.requireCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonConfirmationRequired))
+	confirm(s.requireHeldForRoom())
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestPlacementThatNoNodeHasIsHeld(t *testing.T) {
+	s := newTestEnv(t)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		spec.Placement.NodeSelector = map[string]string{"rack": "none"}
+	})
+	require.Contains(t, s.requireHeldForRoom(), "there is no node on which it may run")
+}
+
+func TestMemberThatWouldExceedTheQuotaIsHeld(t *testing.T) {
+	s := newTestEnv(t)
+	q := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "team"}}
+	q.Spec.Hard = corev1.ResourceList{corev1.ResourceRequestsMemory: resource.MustParse("70Gi")}
+	q.Status.Used = corev1.ResourceList{corev1.ResourceRequestsMemory: resource.MustParse("50Gi")}
+	require.NoError(t, s.client.Create(t.Context(), q))
+	s.changeSpec(grow)
+	require.Contains(t, s.requireHeldForRoom(), "ResourceQuota team lacks requests.memory (20Gi free, 24Gi needed)")
+
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Memory = "36Gi" })
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestRestartThatAsksForNothingMoreIsNotHeldAndListsNothing(t *testing.T) {
+	s := newTestEnv(t)
+	s.fillNodes()
+	lists := s.countPodLists()
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Memory = "12Gi" })
+	require.Equal(t, "prod-0", s.evicted)
+	require.Zero(t, *lists)
+}
+
+// addNeighbour adds a control plane on the same nodes, in the namespace foreign, and a spare node for one large member.
+func (s *testEnv) addNeighbour(edit func(*v1alpha1.VirtualizedControlPlane)) {
+	o := fixture.ControlPlane("foreign")
+	o.Plane.Finalizers = []string{markers.Finalizer}
+	edit(o.Plane)
+	for i := range o.Machines {
+		o.Machines[i].Generation = 1
+	}
+	spare := fixture.Host(3)
+	spare.Status.Allocatable[corev1.ResourceMemory] = resource.MustParse("50Gi")
+	for _, object := range append(fixture.Namespaced(o), spare) {
+		require.NoError(s, s.client.Create(s.Context(), object))
+	}
+}
+
+func TestTwoRolloutsDoNotCountOnTheSameRoom(t *testing.T) {
+	for name, pause := range map[string]time.Duration{"before the cache shows the other": 0, "after a change of leader": 2 * admissionTTL} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t)
+			s.fillNodes()
+			s.addNeighbour(func(plane *v1alpha1.VirtualizedControlPlane) { grow(&plane.Spec) })
+			key, before := client.ObjectKey{Namespace: "foreign", Name: "prod-0"}, &kubevirtv1.VirtualMachine{}
+			require.NoError(t, s.client.Get(t.Context(), key, before))
+			for i := 0; i < 5 && s.evicted == ""; i++ {
+				_, err := s.reconciler.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "foreign", Name: "prod"}})
+				require.NoError(t, err)
+			}
+			require.Equal(t, "prod-0", s.evicted)
+			if s.skip(pause); pause == 0 {
+				require.NoError(t, s.client.Delete(t.Context(), before))
+				before.ResourceVersion = ""
+				require.NoError(t, s.client.Create(t.Context(), before))
+			}
+
+			s.changeSpec(grow)
+			require.Contains(t, s.requireHeldForRoom(), "other pods may take the memory that it needs")
+		})
+	}
+}
+
+func TestMembersThatAreOffHoldNoRollout(t *testing.T) {
+	s := newTestEnv(t)
+	s.fillNodes()
+	s.addNeighbour(func(*v1alpha1.VirtualizedControlPlane) {})
+	halt := client.RawPatch("application/merge-patch+json", []byte(`{"spec": {"runStrategy": "Halted"}}`))
+	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
+		require.NoError(t, s.client.Patch(t.Context(), &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: name}}, halt))
+	}
+	require.NoError(t, s.client.DeleteAllOf(t.Context(), &kubevirtv1.VirtualMachineInstance{}, client.InNamespace("foreign")))
+	s.changeSpec(grow)
+	require.Equal(t, "prod-0", s.evicted)
+}
