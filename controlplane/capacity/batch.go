@@ -31,6 +31,9 @@ type Batch struct {
 	topologies   map[string]*topology
 	limits       map[limitKey]*limit
 
+	// afterPreemption caches the results of asSeenBy, by priority.
+	afterPreemption map[int32]*Batch
+
 	// largest has the highest request for each resource, and unplaced the sum of those that a search has not placed.
 	largest, unplaced vector
 	// steps is what is left of a search's allowance.
@@ -84,7 +87,7 @@ func (c *Cluster) Start(pods ...*Pod) *Batch { return c.newBatch(pods, nil) }
 func (c *Cluster) newBatch(pods []*Pod, lost []string) *Batch {
 	b := &Batch{
 		cluster: c, lost: lost, starting: map[types.NamespacedName][]string{},
-		byPod: map[*Pod]*entry{}, topologies: map[string]*topology{}, limits: map[limitKey]*limit{},
+		byPod: map[*Pod]*entry{}, topologies: map[string]*topology{}, limits: map[limitKey]*limit{}, afterPreemption: map[int32]*Batch{},
 	}
 	resources := sets.New[corev1.ResourceName]()
 	for _, p := range pods {

@@ -26,6 +26,8 @@ type node struct {
 	*corev1.Node
 	index             int
 	allocatable, free quota.Amounts
+	// preemptible sums the requests of the pods that are no members, by priority.
+	preemptible map[int32]quota.Amounts
 	// recreated holds the pods that a controller creates again if they have to leave.
 	recreated []*Pod
 }
@@ -40,7 +42,10 @@ func (c *Cluster) AddNode(n *corev1.Node) {
 	kept := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: n.Name, Labels: n.Labels}, Spec: n.Spec, Status: corev1.NodeStatus{Conditions: n.Status.Conditions},
 	}
-	added := &node{Node: kept, index: len(c.nodes), allocatable: quota.Of(n.Status.Allocatable), free: quota.Of(n.Status.Allocatable)}
+	added := &node{
+		Node: kept, index: len(c.nodes), preemptible: map[int32]quota.Amounts{},
+		allocatable: quota.Of(n.Status.Allocatable), free: quota.Of(n.Status.Allocatable),
+	}
 	c.nodes = append(c.nodes, added)
 	c.byName[n.Name] = added
 }
@@ -57,6 +62,8 @@ func (c *Cluster) AddPod(p *corev1.Pod) {
 	}
 	if pod.isMember() {
 		c.members[pod.Plane] = append(c.members[pod.Plane], pod)
+	} else {
+		n.preemptible[pod.priority] = n.preemptible[pod.priority].Plus(1, pod.Requests)
 	}
 	if isRecreated(p) {
 		n.recreated = append(n.recreated, pod)
@@ -89,12 +96,15 @@ func (c *Cluster) PodOf(m Member) *Pod {
 	return nil
 }
 
-// Free returns what pods have not requested of a node, if the members of one control plane are left out.
-func (c *Cluster) Free(node string, without types.NamespacedName) quota.Amounts {
+// Free returns the room on a node for a member's pod. That includes the room of its control plane's present pods.
+func (c *Cluster) Free(node string, p *Pod) quota.Amounts {
 	free := c.byName[node].free
-	for _, p := range c.members[without] {
-		if p.Node == node {
-			free = free.Plus(1, p.Requests)
+	if p.preempts {
+		free = c.byName[node].freeAfterPreemption(p.priority)
+	}
+	for _, existing := range c.members[p.Plane] {
+		if existing.Node == node {
+			free = free.Plus(1, existing.Requests)
 		}
 	}
 	return free

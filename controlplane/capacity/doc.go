@@ -1,9 +1,9 @@
 // Package capacity says whether members fit on the nodes of the hosting cluster. It is the one imitation of the scheduler:
 // preflight, rollouts, the FailoverReady condition and check-drain all ask it.
 //
-// It knows resource requests, node selectors and node affinity, taints, the node affinity of volumes, and the required
-// anti-affinity and topology spread among the members of one control plane. It knows neither other affinity between pods, nor
-// preemption, nor which node the scheduler prefers. So a pod is certain to start only if no order of starts and no choice of
+// It knows resource requests, node selectors and node affinity, taints, the node affinity of volumes, preemption by members,
+// and the required anti-affinity and topology spread among the members of one control plane. It knows neither other affinity
+// between pods, nor which node the scheduler prefers. So a pod is certain to start only if no order of starts and no choice of
 // nodes leaves it out.
 //
 // The package does no I/O. It may import API types, vmpolicy and the packages in internal that do no I/O either.

@@ -74,3 +74,23 @@ func TestNodesThatAreDrainedTogetherAreNoRoomForEachOther(t *testing.T) {
 	require.Equal(t, map[Member]Shortage{member: {}}, c.Failover([]string{"a"}, claimsOfPod))
 	require.Equal(t, NoNode, c.Failover([]string{"a", "b"}, claimsOfPod)[member].Cause)
 }
+
+func TestPreemptingMemberCountsOnTheRoomOfLowerPodsButNotOfMembers(t *testing.T) {
+	for name, c := range map[string]struct {
+		inTheWay *corev1.Pod
+		priority int32
+		want     Cause
+	}{
+		"lower pod":             {ownedPod("ReplicaSet", "web", "b", 1, 20), 9, Fits},
+		"lower pod that moves":  {ownedPod("ReplicaSet", "web", "a", 1, 20), 9, Fits},
+		"pod of equal priority": {ownedPod("ReplicaSet", "web", "b", 1, 20), 10, NoRoom},
+		"lower member":          {memberPod(memberOf("other", 0), "b", "", 1, 20), 9, NoRoom},
+	} {
+		cluster, member := clusterOf(32, "a", "b"), memberPod(memberOf("cp", 0), "a", "", 1, 16)
+		member.Spec.Priority, member.Spec.PreemptionPolicy = new(int32(10)), new(corev1.PreemptLowerPriority)
+		c.inTheWay.Spec.Priority = &c.priority
+		cluster.AddPod(member)
+		cluster.AddPod(c.inTheWay)
+		require.Equal(t, c.want, cluster.Failover([]string{"a"}, claimsOfPod)[memberOf("cp", 0)].Cause, name)
+	}
+}

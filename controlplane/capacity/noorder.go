@@ -10,6 +10,16 @@ const noOrderSteps = 200_000
 
 // IsImpossible reports whether the pods cannot all run, in whatever order they start. It errs towards false.
 func (b *Batch) IsImpossible() bool {
+	strongest := &Pod{}
+	for _, e := range b.entries {
+		if e.preempts && e.priority >= strongest.priority {
+			strongest = e.Pod
+		}
+	}
+	return b.asSeenBy(strongest).isImpossible()
+}
+
+func (b *Batch) isImpossible() bool {
 	for i, e := range b.entries {
 		isNewSize := i == 0 || !slices.Equal(e.need, b.entries[i-1].need)
 		if b.firstFit(e, 0) == notPlaced || isNewSize && b.hasTooFewSlots(e.need) {

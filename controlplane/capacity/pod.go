@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
@@ -41,12 +42,15 @@ type Pod struct {
 	tolerations     []corev1.Toleration
 	separations     []separation
 	needsCPUManager bool
+	priority        int32
+	preempts        bool
 }
 
 func newPod(p *corev1.Pod) *Pod {
 	pod := &Pod{
 		Node: p.Spec.NodeName, Requests: ResourcesOf(p).Requests,
 		namespace: p.Namespace, nodeSelector: p.Spec.NodeSelector, affinity: nodeaffinity.GetRequiredNodeAffinity(p), tolerations: p.Spec.Tolerations,
+		priority: ptr.Deref(p.Spec.Priority, 0), preempts: ptr.Deref(p.Spec.PreemptionPolicy, "") == corev1.PreemptLowerPriority,
 	}
 	pod.Requests[corev1.ResourcePods] = 1
 	for _, volume := range p.Spec.Volumes {

@@ -67,8 +67,10 @@ func (s Shortage) Lacking() string {
 	return cmp.Or(strings.Join(names, " or "), "room")
 }
 
-// Shortage judges one pod of the batch.
-func (b *Batch) Shortage(p *Pod) Shortage {
+// Shortage judges one member of the batch.
+func (b *Batch) Shortage(p *Pod) Shortage { return b.asSeenBy(p).shortage(p) }
+
+func (b *Batch) shortage(p *Pod) Shortage {
 	e := b.byPod[p]
 	var eligible, largeEnough []int
 	for i, n := range b.cluster.nodes {

@@ -97,6 +97,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"tolerated":            {objects{"Node /a": "spec: {taints: [{key: k, effect: NoSchedule}]}", planeKey: "spec: {placement: {tolerations: [{key: k}]}}"}, Passed, ""},
 			"no KVM":               {objects{"Node /a": "status: {allocatable: {devices.kubevirt.io/kvm: 0}}"}, Warning, "kvm (0 free"},
 			"no room for overhead": {objects{"Pod foreign/foreign": pod(member, "Running")}, Warning, "a lacks memory (16Gi free, 16.35Gi needed)"},
+			"preemption":           {objects{"Pod foreign/foreign": pod("", "Running"), priorityKey: "preemptionPolicy: PreemptLowerPriority"}, Passed, "a has 16 CPU and 32Gi"},
 			"own pod":              {objects{"Pod site/p": pod(member, "Running")}, Passed, "a has 16 CPU and 32Gi"},
 			"finished pod":         {objects{"Pod site/p": pod("", "Failed")}, Passed, ""},
 			"selector":             {spec("placement: {nodeSelector: {host: a}}"), Failed, "b is not selected"},

@@ -50,7 +50,7 @@ func validObjects() objects {
   networks: [{name: machines, networkAttachmentDefinition: machines, macAddresses: ["02:00:00:00:00:0a"]}], placement: {topologyKey: host},
   cluster: {domain: prod.test, apiVIPs: [192.0.2.1], ingressVIPs: [192.0.2.2], machineNetworks: [192.0.2.0/24]},
   template: {spec: {domain: {resources: {requests: {cpu: 8}}}}}}}`,
-		priorityKey:            "value: 1000",
+		priorityKey:            "{value: 1000, preemptionPolicy: Never}",
 		kubeVirtKey:            "status: {observedKubeVirtVersion: v1.9.0}",
 		classKey:               `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
 		networkKey:             cni(`"type": "bridge"`),

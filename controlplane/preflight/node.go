@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -66,7 +65,7 @@ func (f *Facts) hosts() hostList {
 	pod := f.podOf(f.members[0])
 	for i := range f.cluster.nodes {
 		node := &f.cluster.nodes[i]
-		free := f.cluster.capacity.Free(node.Name, client.ObjectKeyFromObject(f.plane))
+		free := f.cluster.capacity.Free(node.Name, pod)
 		reason := pod.Rejection(node)
 		if short := pod.Requests.Shortfalls(free); reason == "" && short != nil {
 			reason = "lacks " + strings.Join(short, ", ")
@@ -86,6 +85,9 @@ func (f *Facts) hosts() hostList {
 // podOf returns the pod of a member, with what the spec's topology key and storage classes require of its node.
 func (f *Facts) podOf(vm *kubevirtv1.VirtualMachine) *capacity.Pod {
 	pod := f.launcherOf(vm).Pod()
+	if f.priorityClass != nil {
+		pod.SetPriorityClass(f.priorityClass)
+	}
 	key, disks := f.plane.Spec.Placement.TopologyKey, f.volumes()
 	pod.Excludes = func(node *corev1.Node) string {
 		if !metav1.HasLabel(node.ObjectMeta, key) {

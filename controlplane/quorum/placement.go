@@ -16,7 +16,10 @@ var volumeAffinityConflict = regexp.MustCompile(`PersistentVolume's node affinit
 // insufficient matches the scheduler's words for a resource that nodes lack.
 var insufficient = regexp.MustCompile(`Insufficient ([\w./-]*\w)|Too many (pods)`)
 
-const seeScheduler = "see the scheduler's reason in the Events of its pod"
+const (
+	seeScheduler = "see the scheduler's reason in the Events of its pod"
+	requestLess  = "make the member request less"
+)
 
 // placementProblem returns why an unschedulable member has no node. The scheduler cannot say that, because it looks no
 // further at a node that is cordoned or not ready.
@@ -42,45 +45,45 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 		}
 		return problem.New(problem.NodeFailed, needs+failed[0]+", which has failed", remedy)
 	}
-	if p := o.resourceProblem(g, m, diskNode); p.Exists() {
-		return p
+	short := o.shortResources(g, m, diskNode)
+	if diskNode != "" || short == "" && volumeAffinityConflict.MatchString(m.SchedulerMessage()) {
+		return localDisksProblem(diskNode, short)
 	}
-	if diskNode != "" || volumeAffinityConflict.MatchString(m.SchedulerMessage()) {
-		return localDisksProblem(diskNode)
-	}
-	remedy := "add a node on which it can run"
-	if o.Hosts.Spare(g, m) {
+	detail, remedy := "no node is available", "add a node on which it can run"
+	if short != "" {
+		detail += " with enough " + short
+		remedy = "move other pods off a node that has no member of " + g.Name + ", add a node, or " + requestLess
+	} else if o.Hosts.Spare(g, m) {
 		remedy = seeScheduler
 	}
-	return problem.New(problem.NoNode, "no node is available", remedy)
+	return problem.New(problem.NoNode, detail, remedy)
 }
 
-// resourceProblem applies if the scheduler names resources, and labels and taints allow a node. diskNode may be "".
-func (o *Objects) resourceProblem(g *Group, m *Member, diskNode string) problem.Problem {
-	var resources []string
-	for _, match := range insufficient.FindAllStringSubmatch(m.SchedulerMessage(), -1) {
-		resources = append(resources, match[1]+match[2])
-	}
+// shortResources returns those that the scheduler names, or "" unless labels and taints allow a node. diskNode may be "".
+func (o *Objects) shortResources(g *Group, m *Member, diskNode string) string {
 	hosts := o.Hosts
 	if diskNode != "" {
 		hosts = Hosts{diskNode: o.Hosts[diskNode]}
 	}
-	if len(resources) == 0 || !hosts.Spare(g, m) {
-		return problem.None
+	if !hosts.Spare(g, m) {
+		return ""
 	}
-	const smaller = "or make the member request less"
+	var resources []string
+	for _, match := range insufficient.FindAllStringSubmatch(m.SchedulerMessage(), -1) {
+		resources = append(resources, match[1]+match[2])
+	}
 	slices.Sort(resources)
-	short := strings.Join(slices.Compact(resources), " or ")
-	if diskNode != "" {
-		return problem.New(problem.LocalDisks, "its disks are on "+diskNode+", which lacks "+short, "move other pods off that node, "+smaller)
-	}
-	return problem.New(problem.NoNode, "no node is available with enough "+short, "move other pods off a node that has no member of "+g.Name+", add a node, "+smaller)
+	return strings.Join(slices.Compact(resources), " or ")
 }
 
-// localDisksProblem takes "" if the node of the disks is not known, as after its deletion.
-func localDisksProblem(node string) problem.Problem {
+// localDisksProblem takes "" if the node of the disks is not known, as after its deletion, and if no resource is short.
+func localDisksProblem(node, short string) problem.Problem {
 	detail := "its disks are on " + node + ", which does not take it"
 	remedy := seeScheduler
+	if short != "" {
+		detail = "its disks are on " + node + ", which lacks " + short
+		remedy = "move other pods off that node, or " + requestLess
+	}
 	if node == "" {
 		detail = "no node is available that matches its volumes' node affinity"
 		remedy = "unless such a node will be available again, replace the member"

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -65,8 +66,25 @@ func (s *scope) checkRoom(ctx context.Context, m *quorum.Member) (string, error)
 	if node := s.Hosts[m.Host]; node != nil && !r.next.AsksMoreThan(r.running, node) {
 		return "", nil
 	}
+	if err := s.setPriorityClass(ctx, r.next); err != nil {
+		return "", err
+	}
 	short, err := s.admit(ctx, r, config)
 	return describeShortage(short), err
+}
+
+// setPriorityClass reads nothing for the default class, which does not preempt.
+func (s *scope) setPriorityClass(ctx context.Context, pod *capacity.Pod) error {
+	name := s.desired[pod.VM].Spec.Template.Spec.PriorityClassName
+	if name == "" {
+		return nil
+	}
+	var class schedulingv1.PriorityClass
+	if err := s.Live.Get(ctx, client.ObjectKey{Name: name}, &class); err != nil {
+		return fmt.Errorf("failed to get PriorityClass %s: %w", name, err)
+	}
+	pod.SetPriorityClass(&class)
+	return nil
 }
 
 func describeShortage(short capacity.Shortage) string {

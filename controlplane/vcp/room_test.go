@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -176,5 +177,16 @@ func TestMembersThatAreOffHoldNoRollout(t *testing.T) {
 	}
 	require.NoError(t, s.client.DeleteAllOf(t.Context(), &kubevirtv1.VirtualMachineInstance{}, client.InNamespace("foreign")))
 	s.changeSpec(grow)
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestMemberThatPreemptsIsNotHeldByLowerPods(t *testing.T) {
+	s := newTestEnv(t)
+	s.fillNodes()
+	require.NoError(t, s.client.Create(t.Context(), &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "preempting"}, Value: 1}))
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		grow(spec)
+		spec.PriorityClassName = "preempting"
+	})
 	require.Equal(t, "prod-0", s.evicted)
 }

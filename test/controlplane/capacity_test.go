@@ -238,7 +238,8 @@ func (f fleet) requireConditionsAgreeWithCheckDrain() {
 		if strings.Contains(stranded, p.name) {
 			status, reason, value = metav1.ConditionFalse, v1alpha1.ReasonRoomUsedUp, 0
 		}
-		p.waitCondition(v1alpha1.FailoverReady, status, reason)
+		message := p.waitCondition(v1alpha1.FailoverReady, status, reason)
+		require.Equal(p, value == 0, strings.Contains(p.run(0, "status", "-n", p.namespace), message))
 		sample := fmt.Sprintf("_failover_ready{control_plane=%q,control_plane_namespace=%q,reason=%q} %d\n", p.name, p.namespace, reason, value)
 		p.eventually(sample, func() bool { return strings.Contains(p.metrics.Must(p, "GET /metrics", nil).Text, sample) })
 	}

@@ -4,9 +4,12 @@ import (
 	"context"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -42,4 +45,13 @@ func describeStay(node string, short capacity.Shortage) string {
 		verb = "may"
 	}
 	return fmt.Sprintf("the member %s stay down until %s returns, because %s", verb, node, short)
+}
+
+// describeFailover returns "" for the ordinary causes, as the alert does.
+func describeFailover(p *v1alpha1.VirtualizedControlPlane) string {
+	failover := meta.FindStatusCondition(p.Status.Conditions, v1alpha1.FailoverReady)
+	if failover == nil || failover.Reason != v1alpha1.ReasonRoomUsedUp {
+		return ""
+	}
+	return text.Printable(failover.Message)
 }

@@ -142,15 +142,15 @@ func describeLimitedConnections(groups []*quorum.Group) (warnings []string) {
 	return warnings
 }
 
-// describeUnfinishedChanges names the rollouts that wait for their owner, what has failed or has no effect, and the
-// replacements in progress.
+// describeUnfinishedChanges names the rollouts that wait for their owner, what has failed or has no effect, the
+// replacements in progress, and failover room that is used up.
 func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (warnings []string, err error) {
 	var planes v1alpha1.VirtualizedControlPlaneList
 	if err := c.Client.List(ctx, &planes, client.InNamespace(scope.Namespace)); err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
 	for _, p := range planes.Items {
-		all := []string{describeHold(&p), describeProvisioning(&p), describeDisks(&p), describeFailedPreflight(&p), describeReplacement(&p)}
+		all := []string{describeHold(&p), describeProvisioning(&p), describeDisks(&p), describeFailedPreflight(&p), describeReplacement(&p), describeFailover(&p)}
 		for _, warning := range all {
 			if warning != "" && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
