@@ -2,6 +2,7 @@ package compat
 
 import (
 	"bufio"
+	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
 	"io"
@@ -84,7 +85,14 @@ func (c *cluster) restoreUnseededState(t *testing.T, object *unstructured.Unstru
 // readFixture returns a fixture as if it had just been captured on this cluster.
 func (c *cluster) readFixture(t *testing.T, name string) string {
 	t.Helper()
-	return strings.ReplaceAll(shiftTimes(t, c.release.read(t, name), c.age), "127.0.0.1:18001", c.webAddress)
+	const captured = "127.0.0.1:18001"
+	moved := strings.NewReplacer(captured, c.webAddress, imageHash(captured), imageHash(c.webAddress))
+	return moved.Replace(shiftTimes(t, c.release.read(t, name), c.age))
+}
+
+// imageHash returns what the releases write in the annotation disk-request for the members' image on that server.
+func imageHash(address string) string {
+	return fmt.Sprintf("%.5x", sha256.Sum256(fmt.Appendf(nil, `[{"http":{"url":"http://%s/os.img"}},null]`, address)))
 }
 
 func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {

@@ -30,6 +30,9 @@ var removedDefaults = []string{
 	"v1alpha1.spec.bmc.resetProtection", // Warn let a reset end quorum during a drain
 }
 
+// addedDefaults are such differences too. Without them, Helm and Flux take a control plane that has no status for ready.
+var addedDefaults = []string{"v1alpha1.status", "v1alpha1.status.observedGeneration"}
+
 func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 	t.Parallel()
 	type crd struct {
@@ -52,6 +55,9 @@ func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 			got := fields[path]
 			if slices.Contains(removedDefaults, path) {
 				delete(want, "default")
+			}
+			if slices.Contains(addedDefaults, path) && strings.Contains(file, "virtualizedcontrolplanes") {
+				delete(got, "default")
 			}
 			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
 				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)

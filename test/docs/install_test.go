@@ -27,6 +27,9 @@ func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 		}
 		script := strings.Join(slices.Concat(codeBlocks(page, "sh"), codeBlocks(page, "console")), "")
 		for _, command := range findAll(`(helm (?:install|upgrade .*--install).*)`, strings.ReplaceAll(script, "\\\n", "")) {
+			if strings.Contains(command, " ./prod ") { // a chart of the reader's, with a control plane
+				continue
+			}
 			usesValues := strings.Contains(command, examplevalues.Applies) || strings.Contains(command, "-f backup/values.yaml")
 			require.True(t, usesValues || limitingFlag.MatchString(command), "%s installs a controller for all namespaces: %s", name, command)
 		}
