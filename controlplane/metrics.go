@@ -29,7 +29,7 @@ var (
 	failedMetric  = newDesc("control_plane_failed_members", "Members that are down, except for an installation, a start, a drain or a shutdown of all.", namespaceLabel, planeLabel)
 	blockedMetric = newDesc("control_plane_drain_blocked", "1 if a drain of one of its nodes would wait, else 0. The reason is that of the condition Drainable.",
 		namespaceLabel, planeLabel, "reason")
-	waitingMetric = newDesc("control_plane_waiting_drains", "Members on cordoned nodes whose drains wait for the control plane.", namespaceLabel, planeLabel)
+	waitingMetric = newDesc("control_plane_waiting_drains", "Members on nodes whose drain or HostMaintenance waits for the control plane.", namespaceLabel, planeLabel)
 	etcdMetric    = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
 
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
@@ -64,12 +64,12 @@ func collect(ctx context.Context, cache client.Reader, now time.Time, out gauges
 	if err != nil || cache.List(ctx, &maintenances, client.UnsafeDisableDeepCopy) != nil {
 		return
 	}
-	collectPlanes(groups, hosts, out)
+	collectPlanes(groups, hosts, maintenance.Requests(maintenances.Items...), out)
 	collectMaintenances(maintenances.Items, now, out)
 }
 
-func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
-	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Stopped: 0, quorum.Unknown: 0}
+func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, requests []maintenance.Request, out gauges) {
+	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Stopped: 0, quorum.Starting: 0, quorum.Unknown: 0}
 	for _, g := range groups {
 		current := g.State()
 		totals[current]++
@@ -86,11 +86,7 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, out gauges) {
 		}
 		reason, blocker := g.CheckNodes()
 		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)
-		waiting := 0
-		for _, m := range g.Members {
-			waiting += oneIf(hosts.Cordoned(m.Host) && g.CheckNode(m.Host).Exists())
-		}
-		out.set(waitingMetric, waiting, g.Namespace, g.Name)
+		out.set(waitingMetric, len(maintenance.Waits(g, hosts, requests)), g.Namespace, g.Name)
 	}
 	for state, n := range totals {
 		out.set(planesMetric, n, string(state))

@@ -5,13 +5,9 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
@@ -41,12 +37,7 @@ func (g *guard) record(ctx context.Context, d eviction.Decision, user string) {
 // recordRefusal leaves an Event, because during an upgrade nobody sees the drain's output. A drain retries every few seconds.
 // The recorder merges those Events only if they are equal, so they have no duration, user or resourceVersion.
 func (g *guard) recordRefusal(ctx context.Context, d eviction.Decision) {
-	var subject client.Object = &kubevirtv1.VirtualMachineInstance{ObjectMeta: identityOf(d.Member.VMI)}
-	var plane v1alpha1.VirtualizedControlPlane
-	key := client.ObjectKey{Namespace: d.Group.Namespace, Name: d.Group.Name}
-	if d.Group.Managed && g.gate.Client.Get(ctx, key, &plane, client.UnsafeDisableDeepCopy) == nil {
-		subject = &v1alpha1.VirtualizedControlPlane{ObjectMeta: identityOf(&plane)}
-	}
+	subject := hosting.EventSubject(ctx, g.gate.Client, d.Group, d.Member)
 	p := d.Problem
 	// The Event is in a tenant's namespace, and must not describe another tenant's control plane.
 	if p.Cause == problem.AwaitingTurn || p.Cause == problem.StartedDuringDrain {
@@ -55,8 +46,4 @@ func (g *guard) recordRefusal(ctx context.Context, d eviction.Decision) {
 	}
 	message := fmt.Sprintf("refused to evict %s from %s (%s): %s", d.Member.Name, d.Member.Host, p.Cause, p)
 	hosting.RecordEvent(g.recorder, subject, corev1.Event{Type: corev1.EventTypeWarning, Reason: "EvictionRefused", Message: message})
-}
-
-func identityOf(o client.Object) metav1.ObjectMeta {
-	return metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: o.GetName(), UID: o.GetUID()}
 }

@@ -23,10 +23,12 @@ type Cluster struct {
 
 // Check returns the messages of the [Cluster.Blockers] that keep a HostMaintenance from beginning a drain.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
-	// The controller that stops such a member acts only once its eviction has been requested. Warnings has this instead.
-	isExternal := func(p problem.Problem) bool { return p.Cause == problem.ExternalEviction }
 	return problem.Messages(slices.DeleteFunc(c.Blockers(hosts, allowDowntime), isExternal))
 }
+
+// isExternal is true for a member that another controller stops, which acts only once the eviction has been requested. So
+// a maintenance must not wait for it, and has a warning instead.
+func isExternal(p problem.Problem) bool { return p.Cause == problem.ExternalEviction }
 
 // Blockers returns why the nodes cannot be drained together now. It assumes that members which share a node are evicted
 // in turn, as by a HostMaintenance, the guard or a PDB. With allowDowntime, control planes that have a single member or no
@@ -38,12 +40,16 @@ func (c *Cluster) Blockers(hosts []string, allowDowntime bool) (all []problem.Pr
 		}
 	}
 	for _, g := range c.Groups {
-		p := cmp.Or(checkGroup(g, hosts, allowDowntime), checkOverridden(g, hosts), checkEvacuations(withDowntime(g, allowDowntime), hosts))
-		if p.Exists() {
+		if p := checkPlane(g, hosts, allowDowntime); p.Exists() {
 			all = append(all, p.Prefixed("in namespace "+g.Namespace+", "))
 		}
 	}
 	return all
+}
+
+// checkPlane is the part of [Cluster.Blockers] that one control plane decides.
+func checkPlane(g *quorum.Group, hosts []string, allowDowntime bool) problem.Problem {
+	return cmp.Or(checkGroup(g, hosts, allowDowntime), checkOverridden(g, hosts), checkEvacuations(withDowntime(g, allowDowntime), hosts))
 }
 
 func (c *Cluster) checkNode(host string) problem.Problem {

@@ -48,6 +48,7 @@ type Reconciler struct {
 	othersRead   time.Time
 	backoffs     map[types.UID]backoff
 	lastEviction time.Time
+	notified     map[notice]time.Time
 }
 
 // backoff delays the next eviction request for a pod.
@@ -130,6 +131,9 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 		return 0, err
 	}
 	d := cmp.Or(s.decideRemediation(), s.decide())
+	if d.verb == "" {
+		r.notifyBlockers(ctx, s)
+	}
 	err := r.applyDecision(ctx, s, d, lease)
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
 		_ = r.updateStatus(ctx, s, decision{reason: string(d.verb) + " failed: " + err.Error()}) // err is returned

@@ -2,15 +2,12 @@ package maintenance
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -83,10 +80,8 @@ func (s *state) decide() decision {
 
 // Current returns the first host that is neither done nor failed, or nil.
 func Current(m *v1alpha1.HostMaintenance) *v1alpha1.HostStatus {
-	for i := range m.Status.Hosts {
-		if h := &m.Status.Hosts[i]; h.Step != v1alpha1.HostDone && h.Step != v1alpha1.HostFailed {
-			return h
-		}
+	if remaining := remainingHosts(m); len(remaining) > 0 {
+		return &remaining[0]
 	}
 	return nil
 }
@@ -175,45 +170,15 @@ func (s *state) checkPauseAndLease() decision {
 }
 
 func (s *state) queueHosts() decision {
-	names, err := s.Selected(&s.Spec)
+	names, err := s.queue(&s.Spec)
 	if err != nil {
 		return s.record(v1alpha1.MaintenanceFailed, err.Error())
-	}
-	if s.Spec.Order == v1alpha1.OrderFewestMembers {
-		load := map[string]int{}
-		for _, g := range s.Groups {
-			for _, m := range g.Members {
-				load[m.Host]++
-			}
-		}
-		slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(load[a], load[b]) })
 	}
 	d := s.record(v1alpha1.MaintenanceRunning, "starting with "+names[0])
 	for _, name := range names {
 		d.status.Hosts = append(d.status.Hosts, v1alpha1.HostStatus{Name: name, Step: v1alpha1.HostQueued})
 	}
 	return d
-}
-
-// Selected returns the listed nodes, or the selector's matches sorted by name. An unknown node or no match is an error.
-func (c *Cluster) Selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
-	for _, name := range spec.Hosts {
-		if c.Hosts[name] == nil {
-			return nil, fmt.Errorf("node %s not found", name)
-		}
-	}
-	if len(spec.Hosts) > 0 {
-		return slices.Clone(spec.Hosts), nil
-	}
-	selector, err := metav1.LabelSelectorAsSelector(spec.HostSelector)
-	if err != nil {
-		return nil, fmt.Errorf("hostSelector: %w", err)
-	}
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Hosts)), func(name string) bool { return !selector.Matches(labels.Set(c.Hosts[name].Labels)) })
-	if len(names) == 0 {
-		return nil, fmt.Errorf("no node matches selector %s", selector)
-	}
-	return names, nil
 }
 
 func (s *state) finish() decision {

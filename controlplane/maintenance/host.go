@@ -73,8 +73,8 @@ func (s hostState) check() decision {
 	if wait := s.checkPauseAndLease(); wait != (decision{}) {
 		return s.enterStep(v1alpha1.HostQueued, wait.reason) // Queued has no timeout
 	}
-	if reasons := s.Check([]string{s.host.Name}, s.Spec.AllowDowntime); len(reasons) > 0 {
-		return s.withTimeout(s.Spec.Timeouts.Check, s.waitWithoutLease(s.host.Name+" cannot be drained yet: "+joinTruncated(reasons, "; ")))
+	if reason := s.describeBlockers(s.host.Name); reason != "" {
+		return s.waitOrSkip(reason)
 	}
 	if s.leaseHolder != s.Name {
 		return decision{verb: acquireLease}

@@ -21,6 +21,8 @@ type schedule struct {
 	maintenances []*v1alpha1.HostMaintenance
 	lease        *string
 	pods         []corev1.Pod
+	// reorderings counts the decisions that pass over a blocked node.
+	reorderings int
 }
 
 func newSchedule(r *rand.Rand) *schedule {
@@ -37,6 +39,11 @@ func newSchedule(r *rand.Rand) *schedule {
 		}
 		if s.Chance(4) {
 			m.Spec.Timeouts, m.Spec.OnFailure = v1alpha1.Timeouts{Check: "9s", Drain: "6s", Return: "4s"}, v1alpha1.SkipOnFailure
+		} else if s.Chance(3) {
+			m.Spec.OnFailure = v1alpha1.SkipOnFailure
+		}
+		if m.Spec.OnFailure == v1alpha1.SkipOnFailure && s.Chance(2) {
+			m.Spec.Hosts = slices.Clone(s.Names[:hosts])
 		}
 		s.maintenances = append(s.maintenances, m)
 	}
@@ -121,7 +128,9 @@ func (s *schedule) administer(i int) {
 // runController steps until it must wait or crashes. Sometimes a second leader writes between a decision and its write.
 func (s *schedule) runController(i int, decide func(*state) decision) {
 	for range 4 {
-		d := decide(s.observe(i))
+		seen := s.observe(i)
+		d := decide(seen)
+		s.checkOrder(seen, d)
 		if d.verb == "" || s.Chance(6) {
 			return
 		}
@@ -133,12 +142,38 @@ func (s *schedule) runController(i int, decide func(*state) decision) {
 	}
 }
 
+// checkOrder holds a decision about a node in step Checking to the promises of onFailure.
+func (s *schedule) checkOrder(seen *state, d decision) {
+	current := activeHost(seen.HostMaintenance)
+	if current == nil || current.Step != v1alpha1.HostChecking {
+		return
+	}
+	isFree := func(h v1alpha1.HostStatus) bool { return len(seen.Check([]string{h.Name}, false)) == 0 }
+	isQueuedAndFree := func(h v1alpha1.HostStatus) bool { return h.Step == v1alpha1.HostQueued && isFree(h) }
+	hasAlternative := seen.Spec.OnFailure == v1alpha1.SkipOnFailure && slices.ContainsFunc(seen.Status.Hosts, isQueuedAndFree)
+	if d.verb != record {
+		s.Check(d.verb != "" || !hasAlternative, "it waits although another node is free")
+		return
+	}
+	s.Check(slices.Equal(slices.Sorted(slices.Values(namesOf(d.status.Hosts))), slices.Sorted(slices.Values(seen.Spec.Hosts))), "a node was lost or repeated")
+	if slices.Equal(namesOf(d.status.Hosts), namesOf(seen.Status.Hosts)) {
+		after := d.status.Hosts[slices.Index(namesOf(d.status.Hosts), current.Name)]
+		s.Check(after.Step != v1alpha1.HostFailed || !hasAlternative, "a blocked node has failed although another is free")
+		return
+	}
+	s.reorderings++
+	next := Current(&v1alpha1.HostMaintenance{Status: *d.status})
+	s.Check(hasAlternative && !isFree(*current) && isFree(*next), "the order has changed without getting to a free node")
+}
+
 func (s *schedule) isDone() bool {
 	return *s.lease == "" && !slices.ContainsFunc(s.maintenances, func(m *v1alpha1.HostMaintenance) bool { return !m.Status.Phase.Ended() })
 }
 
-// simulateDrains returns the number of disruptions and the first violation.
-func simulateDrains(decide func(*state) decision) (disruptions int, err error) {
+type coverage struct{ disruptions, reorderings int }
+
+// simulateDrains returns what the schedules have exercised, and the first violation.
+func simulateDrains(decide func(*state) decision) (total coverage, err error) {
 	err = model.Schedules(func(r *rand.Rand) error {
 		s := newSchedule(r)
 		for tick := 0; s.Violation == nil && !s.isDone(); tick++ {
@@ -151,18 +186,20 @@ func simulateDrains(decide func(*state) decision) (disruptions int, err error) {
 			}
 		}
 		s.Check(s.ownCordons() == 0, "a maintenance left its cordon behind")
-		disruptions += s.Disruptions
+		total.disruptions += s.Disruptions
+		total.reorderings += s.reorderings
 		return s.Violation
 	})
-	return disruptions, err
+	return total, err
 }
 
 func TestMaintenanceNeverDisruptsTwoMembersOrBreaksQuorum(t *testing.T) {
 	t.Parallel()
-	disruptions, err := simulateDrains((*state).decide)
+	total, err := simulateDrains((*state).decide)
 	require.NoError(t, err)
-	require.Greater(t, disruptions, 6000)
-	t.Log(disruptions, "members were taken down")
+	require.Greater(t, total.disruptions, 6000)
+	require.Greater(t, total.reorderings, 100)
+	t.Logf("%+v", total)
 }
 
 func TestModelDetectsInjectedMaintenanceBugs(t *testing.T) {

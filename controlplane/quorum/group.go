@@ -42,6 +42,8 @@ type Group struct {
 	hasImage bool
 	// isRolloutBusy is true while the controller reports that it is paused, or has a change to make or to be confirmed.
 	isRolloutBusy bool
+	// startingSince is when a stopped control plane was powered on. It is zero once its time to start has passed.
+	startingSince time.Time
 	// until is when something other than a member's phase expires, or the zero time.
 	until time.Time
 	// observedAt is the time that was passed to [Observe].
@@ -95,13 +97,14 @@ func (g *Group) Redundant() bool { return g.Size() > g.Quorum() }
 type State string
 
 // States: all members healthy, a quorum known to work, a majority known to be down, no quorum installed, all members powered
-// off, and too little evidence for any of these.
+// off, no quorum yet after they were powered on again, and too little evidence for any of these.
 const (
 	Healthy      State = v1alpha1.ReasonHealthy
 	Held         State = v1alpha1.ReasonQuorumHeld
 	Lost         State = v1alpha1.ReasonQuorumLost
 	NotInstalled State = v1alpha1.ReasonNotInstalled
 	Stopped      State = v1alpha1.ReasonStopped
+	Starting     State = v1alpha1.ReasonStarting
 	Unknown      State = v1alpha1.ReasonUnknown
 )
 
@@ -118,6 +121,8 @@ func (g *Group) State() State {
 		return Stopped
 	case state == record.QuorumHeld:
 		return Held
+	case !g.startingSince.IsZero():
+		return Starting
 	case state == record.QuorumUnknown, g.mayHaveKeptQuorum():
 		return Unknown
 	default:

@@ -53,7 +53,7 @@ func (h Hosts) Spare(g *Group, m *Member) bool {
 // Failed counts the members of g that are down for no ordinary reason, such as an installation, a start, a drain or the
 // shutdown of all. Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
 func (h Hosts) Failed(g *Group) int {
-	if g.isStopped() {
+	if g.isStopped() || g.State() == Starting {
 		return 0
 	}
 	failed := g.Count((*Member).isDown)

@@ -80,6 +80,7 @@ func Observe(o *Objects, now time.Time) *Group {
 	g.ConnectionProblem = o.checkConnection(g)
 	g.OtherNodes = o.readOtherNodes(g)
 	o.checkPDBs(g)
+	o.observeStart(g, timing.Start)
 	return g
 }
 

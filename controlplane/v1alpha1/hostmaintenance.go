@@ -61,7 +61,8 @@ type HostMaintenanceSpec struct {
 	// +kubebuilder:default={}
 	// +optional
 	Timeouts Timeouts `json:"timeouts,omitzero"`
-	// OnFailure is whether to stop at a failed node or skip it. A node left cordoned always stops the maintenance.
+	// OnFailure is Stop or Skip. Skip goes on after a failed node, and moves blocked nodes behind those that can be
+	// drained. A node left cordoned always stops the maintenance.
 	// +kubebuilder:default=Stop
 	OnFailure FailurePolicy `json:"onFailure,omitempty"`
 	// AllowDowntime permits shutting down members of control planes that have a single member, or no quorum.
@@ -121,7 +122,8 @@ const (
 
 // Timeouts limits each step. A node that exceeds one fails. 0s means no limit.
 type Timeouts struct {
-	// Check limits the wait until the node is safe to drain.
+	// Check limits the wait until the node is safe to drain. With onFailure Skip, it runs only while all remaining
+	// nodes are blocked, and then fails them all.
 	// +kubebuilder:default="2h"
 	Check Duration `json:"check,omitempty"`
 	// Drain limits pod eviction. On timeout the node is uncordoned.
@@ -147,7 +149,7 @@ type HostMaintenanceStatus struct {
 	// Warnings lists risks and possible delays.
 	// +listType=atomic
 	Warnings []string `json:"warnings,omitempty"`
-	// Hosts lists the nodes in processing order.
+	// Hosts lists the nodes in processing order, which onFailure Skip can change.
 	// +listType=atomic
 	Hosts []HostStatus `json:"hosts,omitempty"`
 	// Rebalanced lists the members chosen for a final restart.

@@ -117,6 +117,9 @@ const (
 	// ReasonStopped, with status False, means that the control plane has been shut down. Every member that has a VM is
 	// powered off or is powering off, and there are enough of them to form a quorum again.
 	ReasonStopped = "Stopped"
+	// ReasonStarting, with status False, means that the control plane was stopped, and members have been powered on again.
+	// This lasts until they have a quorum, and at most for `health.startTimeout`.
+	ReasonStarting = "Starting"
 	// ReasonUnknown, with status Unknown, means that the controller cannot tell whether there is a quorum. Either that
 	// depends on members that are still booting or have the phase `Unknown`, or the target cluster answers although a
 	// majority of the members seems to be down.

@@ -15,8 +15,10 @@ type VirtualizedControlPlaneStatus struct {
 	// DisruptionsAllowed is 1 while a member is healthy and none would block a drain, else 0.
 	// +optional
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
-	// Message is one line about what the control plane waits for. A drain that it blocks comes first.
+	// Message is one line about what the control plane waits for. A drain or maintenance that it blocks comes first.
 	Message string `json:"message,omitempty"`
+	// StartingSince is when the stopped control plane was powered on. It is set while Available has the reason Starting.
+	StartingSince *metav1.Time `json:"startingSince,omitempty"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name

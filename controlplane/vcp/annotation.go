@@ -84,7 +84,7 @@ func (s *scope) targetQuorum() record.TargetQuorum {
 	switch s.group.State() {
 	case quorum.Held:
 		return record.TargetQuorumHeld
-	case quorum.Unknown:
+	case quorum.Unknown, quorum.Starting:
 		return record.TargetQuorumUnknown
 	default:
 		return ""

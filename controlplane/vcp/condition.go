@@ -162,6 +162,8 @@ func (s *scope) available() metav1.Condition {
 		}
 	case quorum.Stopped:
 		c.Message = "the members are powered off; start them with `kubevirt-redfish power on " + s.Name + " -n " + s.Namespace + "`"
+	case quorum.Starting:
+		c.Message = "the control plane is starting; " + c.Message
 	case quorum.Unknown:
 		c.Status = metav1.ConditionUnknown
 		undecided := s.describeMembers(func(m *quorum.Member) bool { return m.Unknown || m.Phase == v1alpha1.MemberStarting })

@@ -30,6 +30,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
@@ -120,6 +121,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&cdiv1.DataVolume{}, hosting.EnqueueGroup).
 		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
 		Watches(&corev1.Node{}, all, builder.WithPredicates(hosting.NoHeartbeats)).
+		Watches(&v1alpha1.HostMaintenance{}, all, builder.WithPredicates(requestsChanged)).
 		Watches(&kubevirtv1.KubeVirt{}, all, spec).
 		Watches(&storagev1.StorageClass{}, all).
 		Watches(&coordinationv1.Lease{}, all, builder.WithPredicates(hosting.FreshnessChanged)).
@@ -160,6 +162,8 @@ type scope struct {
 	now     time.Time
 	group   *quorum.Group
 	volumes []cdiv1.DataVolume
+	// waits holds the drains and maintenances that it holds up.
+	waits []maintenance.Wait
 	// wrongSizes describes the claims that cannot get the size in the spec.
 	wrongSizes []string
 	// generatedSecrets holds those that this reconcile has read or created.
@@ -206,7 +210,7 @@ func (s *scope) reconcile(ctx context.Context) error {
 	if !s.Namespaces.Contains(s.Namespace) {
 		return s.reconcileOutOfScope(ctx)
 	}
-	if err := s.readVolumes(ctx); err != nil {
+	if err := cmp.Or(s.readVolumes(ctx), s.readWaits(ctx)); err != nil {
 		return err
 	}
 	if s.Plane.DeletionTimestamp != nil {

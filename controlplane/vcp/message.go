@@ -55,15 +55,10 @@ func (s *scope) message(conditions []metav1.Condition) string {
 	return text.Printable(text.Truncate(message, maxMessageBytes))
 }
 
-// describeWaitingDrain returns "" unless the control plane keeps a member on a cordoned node.
+// describeWaitingDrain returns "" unless the control plane holds up a drain or a maintenance.
 func (s *scope) describeWaitingDrain() string {
-	for _, m := range s.group.Members {
-		if !s.Hosts.Cordoned(m.Host) {
-			continue
-		}
-		if blocker := s.group.CheckNode(m.Host); blocker.Exists() {
-			return "the drain of " + m.Host + " waits: " + blocker.String()
-		}
+	if len(s.waits) == 0 {
+		return ""
 	}
-	return ""
+	return s.waits[0].String()
 }

@@ -55,6 +55,7 @@ func (s *scope) buildStatus(conditions ...metav1.Condition) v1alpha1.Virtualized
 	for _, m := range s.group.Members {
 		status.Members = append(status.Members, s.memberStatus(m))
 	}
+	status.StartingSince = apiTime(s.group.StartingSince())
 	status.HealthyMembers = int32(s.group.Count((*quorum.Member).Healthy)) //nolint:gosec // a control plane has few members
 	for _, c := range conditions {
 		c.ObservedGeneration, c.LastTransitionTime, c.Message = s.Plane.Generation, *apiTime(s.now), fmt.Sprintf("%.4000s", c.Message)

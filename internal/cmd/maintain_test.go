@@ -24,6 +24,7 @@ func TestMaintenanceCommandsRejectBadInput(t *testing.T) {
 		"rolling-restart vm/a":                 `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status vm/a":                          `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status cp1/prod -n cp2":               `cp1/prod is not in the namespace cp2`,
+		"maintain a --order random":            `"random" must be listed or fewest-members`,
 		"maintain a --on-failure retry":        `"retry" must be stop or skip`,
 		"maintain a --drain-timeout 1ms":       "at least 1s", // it would be rounded to no limit
 		"maintain a --hold-timeout -1m":        "at least 1s",

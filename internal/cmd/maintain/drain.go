@@ -183,7 +183,7 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 	if err != nil {
 		return err
 	}
-	nodes, err := c.create(ctx, m, cluster.Hosts, client.DryRunAll)
+	nodes, err := c.create(ctx, m, cluster, client.DryRunAll)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follo
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
 		nodes, err := hosting.Hosts(ctx, c.Client)
 		if err == nil {
-			_, err = c.create(ctx, m, nodes)
+			_, err = c.create(ctx, m, &maintenance.Cluster{Hosts: nodes})
 		}
 		if err != nil {
 			return err
@@ -49,9 +49,9 @@ func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follo
 	}
 }
 
-// create returns the nodes that m selects.
-func (c runner) create(ctx context.Context, m *v1alpha1.HostMaintenance, nodes quorum.Hosts, options ...client.CreateOption) ([]string, error) {
-	selected, err := (&maintenance.Cluster{Hosts: nodes}).Selected(&m.Spec)
+// create returns the nodes that m selects, in the order that applies to cluster.
+func (c runner) create(ctx context.Context, m *v1alpha1.HostMaintenance, cluster *maintenance.Cluster, options ...client.CreateOption) ([]string, error) {
+	selected, err := cluster.Order(&m.Spec)
 	if err != nil {
 		return nil, err
 	}

@@ -17,10 +17,10 @@ import (
 
 // maintainOptions holds the flags of maintain. Those that need no parsing are set directly in object.
 type maintainOptions struct {
-	object                    v1alpha1.HostMaintenance
-	selector, hold, onFailure string
-	follow, dryRun            bool
-	format                    cmdutil.Format
+	object                           v1alpha1.HostMaintenance
+	selector, hold, onFailure, order string
+	follow, dryRun                   bool
+	format                           cmdutil.Format
 }
 
 const maintainHelp = `Takes nodes out of service one at a time, for work such as a kernel update. A
@@ -32,6 +32,9 @@ The command creates a HostMaintenance object. For each node, the controller then
   2. cordons and drains the node,
   3. holds it, which means that it stays cordoned while you work on it,
   4. uncordons it, and waits until its control plane VMs are healthy.
+
+With --on-failure skip, the controller does not wait at a node that a control
+plane cannot spare. It goes on with the others, and returns to that node later.
 
 By default, a node is held until you run the command release. The maintenance
 goes on if this command ends, so use abort to stop it. To follow a maintenance
@@ -79,14 +82,17 @@ func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 		"Hold each drained node `UNTIL` you run the command release (release), it has rebooted (reboot), or a time has passed (such as 10m).")
 	flags.BoolVarP(&o.follow, "follow", "f", false,
 		"Show the progress until the maintenance ends. The exit code is 1 unless all nodes succeed.")
-	cmdutil.AddDryRunFlag(cmd, &o.dryRun, "List the nodes with their control plane VMs and what blocks them now, but change nothing.")
+	cmdutil.AddDryRunFlag(cmd, &o.dryRun, "List the nodes in order, with their control plane VMs and what blocks them now, but change nothing.")
 	flags.StringVar(&o.object.Name, "name", "", "Give the HostMaintenance this `NAME`. By default, a name is generated.")
 	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false,
 		"Drain a node even if that takes down a control plane that has only one VM, or that has no quorum anyway.")
 	flags.BoolVar(&spec.Rebalance, "rebalance", false,
 		"At the end, restart control plane VMs that share a node, so that they move to a free one.")
+	flags.StringVar(&o.order, "order", "listed",
+		"Take the nodes in this `ORDER`: as you name them, or by name with --selector (listed), or those with the fewest control plane VMs first (fewest-members).")
 	flags.StringVar(&o.onFailure, "on-failure", "stop",
-		"Take this `ACTION` when a node fails: stop the maintenance (stop), or go on with the next node (skip).")
+		"Take this `ACTION` when a node fails: stop the maintenance (stop), or go on with the next node (skip). "+
+			"With skip, nodes that are blocked also wait until the others are done.")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Check), "check-timeout",
 		"Fail a node that is not safe to drain within this `TIME`. The default is 2h, and 0 means no limit.")
 	flags.Var((*stepTimeout)(&spec.Timeouts.Drain), "drain-timeout",
@@ -97,6 +103,7 @@ func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 		"Fail a node if it and its control plane VMs have not recovered within this `TIME`. The default is 1h.")
 	cmdutil.AddOutputFlag(cmd, &o.format, cmdutil.Name)
 	cmdutil.CompleteValues(cmd, "hold", "release", "reboot")
+	cmdutil.CompleteValues(cmd, "order", "listed", "fewest-members")
 	cmdutil.CompleteValues(cmd, "on-failure", "stop", "skip")
 }
 
@@ -109,11 +116,14 @@ func (o *maintainOptions) complete(nodes []string) (err error) {
 	spec := &o.object.Spec
 	spec.Hosts, o.selector = nodes, strings.TrimSpace(o.selector) // a blank selector would match all nodes
 	spec.OnFailure = map[string]v1alpha1.FailurePolicy{"stop": v1alpha1.StopOnFailure, "skip": v1alpha1.SkipOnFailure}[strings.ToLower(o.onFailure)]
+	spec.Order = map[string]v1alpha1.HostOrder{"listed": v1alpha1.OrderListed, "fewest-members": v1alpha1.OrderFewestMembers}[strings.ToLower(o.order)]
 	switch {
 	case len(nodes) > 0 && o.selector != "", !o.selectsNodes() && (o.object.Name == "" || !o.follow || o.dryRun):
 		return errors.New("maintain requires either node names or --selector")
 	case spec.OnFailure == "":
 		return fmt.Errorf("--on-failure: %q must be stop or skip", o.onFailure)
+	case spec.Order == "":
+		return fmt.Errorf("--order: %q must be listed or fewest-members", o.order)
 	case o.selector != "":
 		if spec.HostSelector, err = metav1.ParseToLabelSelector(o.selector); err != nil {
 			return fmt.Errorf("--selector: %w", err)

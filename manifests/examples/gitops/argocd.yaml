@@ -58,7 +58,7 @@ data:
 
     if available == nil or status.observedGeneration ~= obj.metadata.generation then
       return {status = "Progressing", message = "Waiting for the controller"}
-    elseif available.reason == "NotInstalled" then
+    elseif available.reason == "NotInstalled" or available.reason == "Starting" then
       return health("Progressing", available)
     elseif available.reason == "Stopped" then
       return health("Suspended", available)

@@ -154,8 +154,9 @@ spec:
                   rule: self == oldSelf
               onFailure:
                 default: Stop
-                description: OnFailure is whether to stop at a failed node or skip
-                  it. A node left cordoned always stops the maintenance.
+                description: |-
+                  OnFailure is Stop or Skip. Skip goes on after a failed node, and moves blocked nodes behind those that can be
+                  drained. A node left cordoned always stops the maintenance.
                 enum:
                 - Stop
                 - Skip
@@ -187,7 +188,9 @@ spec:
                 properties:
                   check:
                     default: 2h
-                    description: Check limits the wait until the node is safe to drain.
+                    description: |-
+                      Check limits the wait until the node is safe to drain. With onFailure Skip, it runs only while all remaining
+                      nodes are blocked, and then fails them all.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
@@ -285,7 +288,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               hosts:
-                description: Hosts lists the nodes in processing order.
+                description: Hosts lists the nodes in processing order, which onFailure
+                  Skip can change.
                 items:
                   description: HostStatus is the progress of one node.
                   properties:

@@ -1804,12 +1804,17 @@ spec:
                 x-kubernetes-list-type: map
               message:
                 description: Message is one line about what the control plane waits
-                  for. A drain that it blocks comes first.
+                  for. A drain or maintenance that it blocks comes first.
                 type: string
               observedGeneration:
                 description: ObservedGeneration is the generation last reconciled.
                 format: int64
                 type: integer
+              startingSince:
+                description: StartingSince is when the stopped control plane was powered
+                  on. It is set while Available has the reason Starting.
+                format: date-time
+                type: string
             type: object
         required:
         - spec
