@@ -46,7 +46,7 @@ func TestMaintenanceFinishesTheFreeNodesAndThenTheBlockedOne(t *testing.T) {
 	waits := "the maintenance of " + blocked + " waits: solo has no member to spare"
 	e.eventually("the control plane says so", func() bool { return strings.HasPrefix(solo.object().Status.Message, waits) })
 	e.eventually("it has an Event", func() bool {
-		return strings.Contains(e.kubectl("events", "--for=vcp/solo").succeeds(), waits)
+		return strings.Contains(e.kubectl("get", "events", "--field-selector=reason=MaintenanceBlocked,involvedObject.name=solo").succeeds(), waits)
 	})
 	require.NotContains(t, p.object().Status.Message, "maintenance")
 	sample := `kubevirt_redfish_control_plane_waiting_drains{control_plane="%s",control_plane_namespace="` + e.namespace + `"} %d`

@@ -152,9 +152,22 @@ func (h hosting) followShutDown() {
 	h.run(`kubectl patch kubevirt kubevirt -n kubevirt --subresource=status --type=merge \
 		-p 'status: {conditions: [{type: Available, status: "True"}]}'`)
 	h.createPlane()
-	h.follow(Guide{Ignore: anyMember, Before: map[string]func(){
-		"kubevirt-redfish status": func() { h.awaitReason("Available", "Stopped") },
+	h.run(`kubectl create namespace cp2
+		sed 's/name: prod/name: dev/' testdata/prod.yaml | kubectl apply -n cp2 -f -
+		kubectl wait vcp/dev -n cp2 --for=condition=Provisioned --timeout=5m
+		kubectl annotate pvc -n cp2 dev-{0,1,2}-root --overwrite guest.kubevirt-redfish.io/content=os
+		kubectl patch vm -n cp2 dev-{0,1,2} --type=merge -p 'spec: {runStrategy: Always}'
+		kubectl wait vcp/dev -n cp2 --for=jsonpath='{.status.healthyMembers}'=3 --timeout=5m`)
+	h.follow(Guide{Ignore: regexp.MustCompile(`(?m)^cp\d/\w+: \w+-\d:`), Before: map[string]func(){
+		"kubevirt-redfish status": func() {
+			h.run(`kubectl wait vcp --all -A --for=jsonpath='{.status.conditions[?(@.type=="Available")].reason}'=Stopped --timeout=5m`)
+		},
+		"kubectl uncordon": func() {
+			h.run(`kubectl get events -A --field-selector reason=QuorumLost
+				kubectl delete events -A --field-selector reason=QuorumLost`)
+		},
 	}})
+	h.run(`test -z "$(kubectl get events -A --field-selector reason=QuorumLost -o name)"`)
 }
 
 // The product recognizes Harvester by its storage class. test/controlplane imitates its webhooks.

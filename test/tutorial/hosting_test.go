@@ -86,7 +86,9 @@ func (h hosting) reset() {
 		kubectl annotate node --all guest.kubevirt-redfish.io/node-down- kubevirt-redfish.io/override-
 		kubectl get vcp -n cp1 -o name | xargs -r kubectl patch -n cp1 --type=merge -p 'spec: {deletionProtection: false}'
 		kubectl delete vcp,vm -n cp1 --all
-		kubectl delete namespace cp1 --ignore-not-found
+		kubectl get vcp -n cp2 -o name | xargs -r kubectl patch -n cp2 --type=merge -p 'spec: {deletionProtection: false}'
+		kubectl delete vcp,vm -n cp2 --all
+		kubectl delete namespace cp1 cp2 --ignore-not-found
 		kubectl delete nodenetworkconfigurationpolicies --all
 		kubectl create namespace cp1`)
 }

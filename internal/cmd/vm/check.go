@@ -14,9 +14,9 @@ import (
 // checkAll fails unless the change may be sent to every VM. If nothing but consent is lacking, it asks for that where it
 // can. The server refuses a request for a VM that gains another risk after that.
 func checkAll(ctx context.Context, trackers []*tracker, c change, lines *log.Logger) error {
-	if len(trackers) > 1 { // a wrong password, sent for every VM, would lock the account
-		if _, err := trackers[0].readSystem(ctx); trackers[0].access.Login.IsSharedAndRejected(err) {
-			return fmt.Errorf("%w: %w", ErrChecksFailed, err)
+	if len(trackers) > 1 {
+		if err := trackers[0].checkSharedLogin(ctx); err != nil {
+			return err
 		}
 	}
 	failed, err := checkEach(ctx, trackers, c, lines)
@@ -29,6 +29,14 @@ func checkAll(ctx context.Context, trackers []*tracker, c change, lines *log.Log
 	}
 	if slices.ContainsFunc(trackers, func(t *tracker) bool { return len(t.unaccepted) > 0 }) {
 		return askForConsent(ctx, trackers, c.ask)
+	}
+	return nil
+}
+
+// checkSharedLogin fails only for a wrong password which, sent for every VM, would lock the account.
+func (b targetBMC) checkSharedLogin(ctx context.Context) error {
+	if _, err := b.readSystem(ctx); b.access.Login.IsSharedAndRejected(err) {
+		return fmt.Errorf("%w: %w", ErrChecksFailed, err)
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -99,6 +100,8 @@ type PowerReport struct {
 
 // MemberPower is a VM's state as its BMC reports it.
 type MemberPower struct {
+	// Namespace is set only with --all-namespaces.
+	Namespace  string `json:"namespace,omitempty"`
 	Name       string `json:"name"`
 	PowerState string `json:"powerState"`
 	// Image is the inserted ISO.
@@ -134,9 +137,13 @@ func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string)
 		return cmdutil.VMType.WriteNames(w, names...)
 	}
 	table := tabwriter.NewWriter(w, 0, 0, 3, ' ', 0)
-	header := MemberPower{Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
+	header := MemberPower{Namespace: "NAMESPACE", Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
+	hasNamespaces := len(r.Members) > 0 && r.Members[0].Namespace != ""
 	for _, m := range append([]MemberPower{header}, r.Members...) {
 		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
+		if hasNamespaces {
+			cells = slices.Insert(cells, 0, m.Namespace)
+		}
 		if format == cmdutil.Wide {
 			cells = append(cells, text.Printable(m.BMCAddress))
 		}

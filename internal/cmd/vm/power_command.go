@@ -29,9 +29,10 @@ var powerActions = []string{"status", "on", "off", "restart"}
 
 type powerFlags struct {
 	targetFlags
-	action     string
-	all, force bool
-	output     cmdutil.Format
+	action        string
+	all, force    bool
+	allNamespaces bool
+	output        cmdutil.Format
 }
 
 const powerHelp = `Shows whether VMs are on, or powers them on, powers them off or restarts them.
@@ -46,7 +47,13 @@ A control plane works only while a majority of its VMs, the quorum, is up. If
 the action would break quorum, or could destroy the data on a disk, the command
 lists the risks and asks whether to continue. Without a terminal, it refuses
 unless you name the risks in --accept-risk. The action fails for a VM that gains
-another such risk before the server acts.`
+another such risk before the server acts.
+
+With --all-namespaces, the command works on the members of all control planes,
+and on no other VM. --selector then narrows these members. Each control plane is
+checked and changed by itself, so one that fails does not hold up the others,
+and no question is asked. The action on starts only the members that are
+installed and are not being replaced, and names the others.`
 
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
@@ -64,6 +71,9 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 			"power restart -l role=worker -n cp1 --all",
 			"# Cut the power of one member",
 			"power off vcp/prod -n cp1 --member prod-2 --force",
+			"# Stop the control planes of all namespaces, and start them again",
+			"power off -A --all",
+			"power on -A",
 		),
 		SuggestFor: []string{"start", "stop", "on", "off", "reboot", "reset"},
 		Args:       f.validate,
@@ -71,16 +81,28 @@ func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {
 	f.addTo(cmd, 10*time.Minute)
 	cmd.ValidArgsFunction = cmdutil.ByPosition(cmdutil.Words(powerActions...), cmd.ValidArgsFunction)
 	cmd.Flags().BoolVar(&f.all, "all", false,
-		"Confirm that you mean to stop or restart all VMs that match --selector, or a whole control plane. "+
-			"A whole control plane then loses quorum.")
+		"Confirm that you mean to stop or restart all VMs that match --selector, a whole control plane, or all control planes. "+
+			"Each control plane that is selected whole then loses quorum.")
+	cmd.Flags().BoolVarP(&f.allNamespaces, "all-namespaces", "A", false, "Select the members of all control planes in all namespaces, instead of naming VMs.")
 	cmd.Flags().BoolVar(&f.force, "force", false, "Cut the power at once, without asking the guest to shut down.")
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
-	return f.withTargets(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, _ *cmdutil.Connection, vms targets) error {
-		if f.action == "status" {
-			return f.writeStatus(ctx, cmd.OutOrStdout(), vms)
-		}
-		return f.change(ctx, cmd.OutOrStdout(), vms)
+	return f.withConnection(cmd, func() bool { return f.action != "status" }, func(ctx context.Context, c *cmdutil.Connection) error {
+		return f.run(ctx, cmd, c)
 	})
+}
+
+func (f *powerFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
+	if f.allNamespaces {
+		return f.runOnFleet(ctx, cmd, c)
+	}
+	vms, err := f.read(ctx, cmd, c)
+	if err != nil {
+		return err
+	}
+	if f.action == "status" {
+		return f.writeStatus(ctx, cmd.OutOrStdout(), vms)
+	}
+	return f.change(ctx, cmd.OutOrStdout(), vms)
 }
 
 func (f *powerFlags) stops() bool { return f.action == "off" || f.action == "restart" }
@@ -89,11 +111,14 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 	if f.stops() && f.namesWholePlane() && !f.all {
 		return cmdutil.UsageError(errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum"))
 	}
-	resetType := resetTypes[f.action].graceful
+	return vms.power(ctx, out, f.resetType(), permission{accepted: f.accepted, confirm: f.confirmSelection, ask: f.ask})
+}
+
+func (f *powerFlags) resetType() redfish.ResetType {
 	if f.force {
-		resetType = resetTypes[f.action].forced
+		return resetTypes[f.action].forced
 	}
-	return vms.power(ctx, out, resetType, permission{accepted: f.accepted, confirm: f.confirmSelection, ask: f.ask})
+	return resetTypes[f.action].graceful
 }
 
 // confirmSelection requires --all where a selector may have matched more than the user meant. Only those who select
@@ -138,7 +163,11 @@ func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("power requires status, on, off or restart, not %q%s", args[0], cmdutil.DidYouMean(args[0], powerActions))
 	}
 	f.action = args[0]
-	if err := f.parseArguments(cmd, args[1:]); err != nil {
+	parse := f.parseArguments
+	if f.allNamespaces {
+		parse = f.parseFleet
+	}
+	if err := parse(cmd, args[1:]); err != nil {
 		return err
 	}
 	f.mayBeVM = f.mayBeVM && !f.all

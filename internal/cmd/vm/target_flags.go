@@ -97,14 +97,21 @@ func (f *targetFlags) namesWholePlane() bool { return f.plane != "" && len(f.mem
 
 // withTargets is [cmdutil.Factory.WithCluster] for a command that works on the selected VMs.
 func (f *targetFlags) withTargets(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection, targets) error) *cobra.Command {
+	return f.withConnection(cmd, changes, func(ctx context.Context, c *cmdutil.Connection) error {
+		vms, err := f.read(ctx, cmd, c)
+		if err != nil {
+			return err
+		}
+		return run(ctx, c, vms)
+	})
+}
+
+// withConnection is withTargets for a command that reads its VMs itself.
+func (f *targetFlags) withConnection(cmd *cobra.Command, changes func() bool, run func(context.Context, *cmdutil.Connection) error) *cobra.Command {
 	return f.factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Changes: changes, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		return cmdutil.WithTimeout(ctx, f.timeout, func(ctx context.Context) error {
 			f.ask = f.factory.AskerOf(cmd)
-			vms, err := f.read(ctx, cmd, c)
-			if err != nil {
-				return err
-			}
-			return run(ctx, c, vms)
+			return run(ctx, c)
 		})
 	}})
 }

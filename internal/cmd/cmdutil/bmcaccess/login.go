@@ -37,9 +37,12 @@ type Login struct {
 	origin origin
 }
 
+// IsShared is false for the login from a VM's own Secret.
+func (l Login) IsShared() bool { return l.origin != own }
+
 // IsSharedAndRejected reports whether a request has failed for a reason that applies to every VM with this login.
 func (l Login) IsSharedAndRejected(err error) bool {
-	return bmc.HasStatus(err, http.StatusUnauthorized) && l.origin != own
+	return bmc.HasStatus(err, http.StatusUnauthorized) && l.IsShared()
 }
 
 // origin decides where a login may be sent.
