@@ -48,7 +48,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 	require.Regexp(t, `(?s)^{.*"safe": true.*}\n$`, output("check-drain node/host-0 -o json"))
 	require.Regexp(t, `^---\ncontrolPlanes: \[\]\n`, output("status -w -o yaml --timeout 200ms"))
 
-	const line = "maintain node/host-1 --name hostmaintenance.kubevirt-redfish.io/kernel --on-failure skip -o yaml " +
+	const line = "maintain node/host-1 --name hostmaintenance.kubevirt-redfish.io/kernel --on-failure skip --order fewest-members -o yaml " +
 		"--check-timeout 0 --drain-timeout 90s --hold-timeout 2s --return-timeout 3s"
 	for _, line := range []string{line + " --dry-run", line} { // the second fails if the first has created it
 		var m v1alpha1.HostMaintenance
@@ -56,6 +56,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 		require.Equal(t, "HostMaintenance/kernel", m.Kind+"/"+m.Name)
 		require.Equal(t, v1alpha1.HostMaintenanceSpec{
 			Hosts: []string{"host-1"}, Hold: v1alpha1.Hold{Until: v1alpha1.UntilReleased}, OnFailure: v1alpha1.SkipOnFailure,
+			Order:    v1alpha1.OrderFewestMembers,
 			Timeouts: v1alpha1.Timeouts{Check: "0s", Drain: "1m30s", Hold: "2s", Return: "3s"},
 		}, m.Spec)
 	}

@@ -162,12 +162,10 @@ func (h hosting) followShutDown() {
 		"kubevirt-redfish status": func() {
 			h.run(`kubectl wait vcp --all -A --for=jsonpath='{.status.conditions[?(@.type=="Available")].reason}'=Stopped --timeout=5m`)
 		},
-		"kubectl uncordon": func() {
-			h.run(`kubectl get events -A --field-selector reason=QuorumLost
-				kubectl delete events -A --field-selector reason=QuorumLost`)
-		},
+		// The controller may have seen two members stop before the third, and another guide may have left such an Event.
+		"kubectl uncordon": func() { h.run(`kubectl delete events -A --field-selector reason=QuorumLost`) },
 	}})
-	h.run(`test -z "$(kubectl get events -A --field-selector reason=QuorumLost -o name)"`)
+	h.run(`kubectl get events -A --field-selector reason=QuorumLost -o name > lost; diff /dev/null lost`)
 }
 
 // The product recognizes Harvester by its storage class. test/controlplane imitates its webhooks.
