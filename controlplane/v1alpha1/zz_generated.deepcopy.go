@@ -803,6 +803,10 @@ func (in *VirtualizedControlPlaneStatus) DeepCopyInto(out *VirtualizedControlPla
 		in, out := &in.BlockedSince, &out.BlockedSince
 		*out = (*in).DeepCopy()
 	}
+	if in.StartingSince != nil {
+		in, out := &in.StartingSince, &out.StartingSince
+		*out = (*in).DeepCopy()
+	}
 	if in.Members != nil {
 		in, out := &in.Members, &out.Members
 		*out = make([]MemberStatus, len(*in))

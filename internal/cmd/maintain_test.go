@@ -24,6 +24,7 @@ func TestMaintenanceCommandsRejectBadInput(t *testing.T) {
 		"rolling-restart vm/a":                 `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status vm/a":                          `"vm/a" must be NAME or vcp/NAME; for a VM, see the commands power and list`,
 		"status cp1/prod -n cp2":               `cp1/prod is not in the namespace cp2`,
+		"maintain a --order random":            `"random" must be listed or fewest-members`,
 		"maintain a --on-failure retry":        `"retry" must be stop or skip`,
 		"maintain a --drain-timeout 1ms":       "at least 1s", // it would be rounded to no limit
 		"maintain a --hold-timeout -1m":        "at least 1s",
@@ -47,7 +48,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 	require.Regexp(t, `(?s)^{.*"safe": true.*}\n$`, output("check-drain node/host-0 -o json"))
 	require.Regexp(t, `^---\ncontrolPlanes: \[\]\n`, output("status -w -o yaml --timeout 200ms"))
 
-	const line = "maintain node/host-1 --name hostmaintenance.kubevirt-redfish.io/kernel --on-failure skip -o yaml " +
+	const line = "maintain node/host-1 --name hostmaintenance.kubevirt-redfish.io/kernel --on-failure skip --order fewest-members -o yaml " +
 		"--check-timeout 0 --drain-timeout 90s --hold-timeout 2s --return-timeout 3s"
 	for _, line := range []string{line + " --dry-run", line} { // the second fails if the first has created it
 		var m v1alpha1.HostMaintenance
@@ -55,6 +56,7 @@ func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
 		require.Equal(t, "HostMaintenance/kernel", m.Kind+"/"+m.Name)
 		require.Equal(t, v1alpha1.HostMaintenanceSpec{
 			Hosts: []string{"host-1"}, Hold: v1alpha1.Hold{Until: v1alpha1.UntilReleased}, OnFailure: v1alpha1.SkipOnFailure,
+			Order:    v1alpha1.OrderFewestMembers,
 			Timeouts: v1alpha1.Timeouts{Check: "0s", Drain: "1m30s", Hold: "2s", Return: "3s"},
 		}, m.Spec)
 	}

@@ -1814,7 +1814,7 @@ spec:
                 x-kubernetes-list-type: map
               message:
                 description: Message is one line about what the control plane waits
-                  for. A drain that it blocks comes first.
+                  for. A drain or maintenance that it blocks comes first.
                 type: string
               observedGeneration:
                 default: -1
@@ -1823,6 +1823,11 @@ spec:
                   and Flux do not take a new one for ready.
                 format: int64
                 type: integer
+              startingSince:
+                description: StartingSince is when the stopped control plane was powered
+                  on. It is set while Available has the reason Starting.
+                format: date-time
+                type: string
             type: object
         required:
         - spec

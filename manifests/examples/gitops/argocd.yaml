@@ -61,6 +61,8 @@ data:
       return {status = "Progressing", message = "Waiting for the controller"}
     elseif stalled.status == "True" then
       return health("Degraded", stalled)
+    elseif available.reason == "Starting" then
+      return health("Progressing", available)
     elseif available.reason == "Stopped" then
       return health("Suspended", available)
     elseif available.status ~= "True" and available.reason ~= "NotInstalled" then
