@@ -2,6 +2,7 @@ package vmpolicy
 
 import (
 	"fmt"
+	"maps"
 	"net"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -22,6 +23,14 @@ func indexMACs(vms []kubevirtv1.VirtualMachine) macIndex {
 			}
 		}
 	}
+	return index
+}
+
+// SharedMACs returns the MAC addresses that several interfaces have, in canonical form, each with its VMs as
+// NAMESPACE/NAME. Interfaces behind masquerade do not count.
+func SharedMACs(vms []kubevirtv1.VirtualMachine) map[string][]string {
+	index := indexMACs(vms)
+	maps.DeleteFunc(index, func(_ string, users []string) bool { return len(users) == 1 })
 	return index
 }
 

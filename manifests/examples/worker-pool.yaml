@@ -1,7 +1,8 @@
 # A pool of three worker VMs. They stay off until an installer or Metal3 starts them.
 #
-# Each VM needs the Secret that its annotation names, with its BMC login. docs/installers/hosted.md shows how to create
-# them. To add a worker, copy a VM, and change its MAC address and every occurrence of its name.
+# Each VM needs the Secret that its annotation names, with its BMC login. Each pool on a network needs its own MAC
+# addresses, so replace their placeholder with five bytes that start with 02. docs/installers/hosted.md shows both steps.
+# To add a worker, copy a VM, and change the last byte of its MAC address and every occurrence of its name.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:
@@ -38,7 +39,7 @@ spec:
             efi: {persistent: true, secureBoot: false}  # keeps the boot entries when the VM is off
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
-          interfaces: [{name: machines, bridge: {}, macAddress: "02:00:00:c1:01:00"}]
+          interfaces: [{name: machines, bridge: {}, macAddress: "MAC_PREFIX:00"}]
       networks: [{name: machines, multus: {networkName: machines}}]
       volumes: [{name: root, dataVolume: {name: worker-0-root}}]
 ---
@@ -78,7 +79,7 @@ spec:
             efi: {persistent: true, secureBoot: false}
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
-          interfaces: [{name: machines, bridge: {}, macAddress: "02:00:00:c1:01:01"}]
+          interfaces: [{name: machines, bridge: {}, macAddress: "MAC_PREFIX:01"}]
       networks: [{name: machines, multus: {networkName: machines}}]
       volumes: [{name: root, dataVolume: {name: worker-1-root}}]
 ---
@@ -118,6 +119,6 @@ spec:
             efi: {persistent: true, secureBoot: false}
         devices:
           disks: [{name: root, disk: {bus: virtio}}]
-          interfaces: [{name: machines, bridge: {}, macAddress: "02:00:00:c1:01:02"}]
+          interfaces: [{name: machines, bridge: {}, macAddress: "MAC_PREFIX:02"}]
       networks: [{name: machines, multus: {networkName: machines}}]
       volumes: [{name: root, dataVolume: {name: worker-2-root}}]

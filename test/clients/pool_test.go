@@ -13,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -35,7 +36,7 @@ func TestLabIronicRunsTheExamplePool(t *testing.T) {
 
 // testPoolLife begins with the last release, which starts the first worker. This build starts the others.
 func testPoolLife(t *testing.T, p *pool) {
-	first, others, _ := strings.Cut(readFile(t, "../../manifests/examples/worker-pool.yaml"), "\n---\n")
+	first, others, _ := strings.Cut(fixture.WorkerPool(), "\n---\n")
 	p.create(t, first)
 	workers := p.register(t)
 	p.upgrade(t)

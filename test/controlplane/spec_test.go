@@ -17,6 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -111,6 +113,7 @@ func TestCRDsAcceptExamplesAndRejectInvalidSpecs(t *testing.T) {
 	examples, err := filepath.Glob("../../manifests/examples/*.yaml")
 	require.NoError(t, err)
 	examples = slices.DeleteFunc(examples, func(name string) bool { return filepath.Base(name) == "values.yaml" }) // for Helm
+	examples[slices.Index(examples, "../../manifests/examples/worker-pool.yaml")] = harness.File(t, fixture.WorkerPool())
 	e.kubectl("apply", "--namespace=", "--dry-run=server", "-f", strings.Join(examples, ",")).succeeds()
 	maintenance := func(spec string) string {
 		return "{apiVersion: kubevirt-redfish.io/v1alpha1, kind: HostMaintenance, metadata: {name: m}, spec: {" + spec + "}}"

@@ -16,7 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -64,17 +64,15 @@ func TestIronCoreActsOnTheSameVMsAfterAnotherIsCreated(t *testing.T) {
 // addIronCoreServer creates a VM of the example pool, and finds it with its own login.
 func (env *tenantEnv) addIronCoreServer(t *testing.T, number int) ironCoreServer {
 	t.Helper()
-	example, err := manifests.Files.ReadFile("examples/worker-pool.yaml")
-	require.NoError(t, err)
 	vm := &virtv1.VirtualMachine{}
-	require.NoError(t, yaml.UnmarshalStrict([]byte(strings.Split(string(example), "\n---\n")[number]), vm))
+	require.NoError(t, yaml.UnmarshalStrict([]byte(strings.Split(fixture.WorkerPool(), "\n---\n")[number]), vm))
 	template := vm.Spec.Template
 	template.ObjectMeta.Annotations = map[string]string{guest.KeyContentOf + "machines": "live"}
 	template.Spec.Domain.Devices.Disks[0].BootOrder = new(uint(1))
 	template.Spec.Domain.Devices.Interfaces[0].BootOrder = new(uint(2))
 	password := fmt.Sprint("password of worker ", number)
 	env.createSecret(bmcSecret(vm.Annotations[markers.Credentials], vm.Name, password))
-	_, err = env.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), vm, metav1.CreateOptions{})
+	_, err := env.virt.KubevirtV1().VirtualMachines("cp1").Create(t.Context(), vm, metav1.CreateOptions{})
 	require.NoError(t, err)
 	server := ironCoreServer{testVM: &testVM{Product: env.Product, namespace: "cp1", name: vm.Name, virt: env.virt, kube: env.kube}}
 	server.waitVisible(t)

@@ -40,12 +40,24 @@ func TestLabGuidesGrowAPoolOfWorkers(t *testing.T) {
 		},
 	})
 
+	r.requireOtherMACsInAnotherNamespace(t)
+
 	kubectl(t, "patch", "baremetalhost/worker-2", "-n", "clusters", "--type=merge", "-p", "spec: {online: true, consumerRef: {name: machine}}")
 	steps := tutorial.Read(t, page)
 	switchOff := steps[slices.IndexFunc(steps, func(s tutorial.Step) bool { return strings.Contains(s.Script, "patch baremetalhost") })]
 	_, err := r.Output(t.Context(), "bash", "-c", switchOff.Script)
 	require.Error(t, err, "a claimed host is not switched off")
 	require.Equal(t, "true", kubectl(t, "get", "baremetalhost/worker-2", "-n", "clusters", "-o", "jsonpath={.spec.online}"))
+}
+
+func (r *reader) requireOtherMACsInAnotherNamespace(t *testing.T) {
+	t.Helper()
+	kubectl(t, "create", "namespace", "second")
+	t.Cleanup(func() { kubectl(t, "delete", "namespace", "second") })
+	r.run(t, "! kubectl apply -n second -f manifests/examples/worker-pool.yaml")
+	r.run(t, strings.Replace(poolScript(t), guideNamespace, "second", 1))
+	macs := strings.Fields(kubectl(t, "get", "vm", "-A", "-l", "role=worker", "-o", "jsonpath={..macAddress}"))
+	require.Len(t, slices.Compact(slices.Sorted(slices.Values(macs))), 4+3)
 }
 
 // addManagementContext gives the reader a kubeconfig with a second name for the lab.
@@ -71,6 +83,6 @@ func (r *reader) growPool(t *testing.T) {
 	}
 	const example = "manifests/examples/worker-pool.yaml"
 	first, _, _ := strings.Cut(r.read(t, example), "\n---\n")
-	r.write(t, "added.yaml", strings.NewReplacer("worker-0", "worker-3", ":01:00", ":01:03").Replace(first))
+	r.write(t, "added.yaml", strings.NewReplacer("worker-0", "worker-3", "MAC_PREFIX:00", "MAC_PREFIX:03").Replace(first))
 	r.run(t, strings.NewReplacer(example, "added.yaml", "worker-0 worker-1 worker-2", "worker-3").Replace(poolScript(t)))
 }

@@ -1,12 +1,13 @@
 package real
 
 import (
-	"os"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
 // labWorker fits a VM of the example pool to the lab, which has no Multus and no node labeller.
@@ -20,9 +21,7 @@ var labWorker = strings.NewReplacer(
 // A spare has an ISO and persistent EFI variables, and either could tie it to its node.
 func TestDrainMigratesASpareOfTheExamplePool(t *testing.T) {
 	c := newCluster(t, gatesOff)
-	example, err := os.ReadFile("../../manifests/examples/worker-pool.yaml")
-	require.NoError(t, err)
-	first, _, _ := strings.Cut(string(example), "\n---\n")
+	first, _, _ := strings.Cut(fixture.WorkerPool(), "\n---\n")
 	create(t, c.namespace, labWorker.Replace(first))
 	v := &vm{t, c, c.namespace, "worker-0"}
 	t.Cleanup(func() { v.reset("ForceOff") })

@@ -138,6 +138,9 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	if err := s.findWrittenHosts(f.dir); err != nil {
 		return fmt.Errorf("--dir: %w; nothing was written", err)
 	}
+	if err := s.findSharedMACs(ctx, c.Client); err != nil {
+		return err
+	}
 	s.askServer(ctx, finder, time.Now().Add(settleTime))
 	if err := ctx.Err(); err != nil {
 		return err

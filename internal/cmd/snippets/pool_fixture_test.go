@@ -20,7 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
+	objects "github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
 // poolFlags select the example's workers.
@@ -44,9 +44,7 @@ func newExamplePool(t *testing.T) *examplePool {
 
 func exampleDocuments(t *testing.T) []string {
 	t.Helper()
-	text, err := manifests.Files.ReadFile("examples/worker-pool.yaml")
-	require.NoError(t, err)
-	return strings.Split(string(text), "\n---\n")
+	return strings.Split(objects.WorkerPool(), "\n---\n")
 }
 
 func (p *examplePool) add(t *testing.T, document string) *kubevirtv1.VirtualMachine {

@@ -125,3 +125,15 @@ func TestKindHostedTakesNoPullSecret(t *testing.T) {
 	_, _, err := newExamplePool(t).try(t, "hosted prod --pull-secret pull-secret.json")
 	require.ErrorContains(t, err, "apply only to abi")
 }
+
+func TestAPoolThatWasCopiedToAnotherNamespaceIsNamed(t *testing.T) {
+	p := newExamplePool(t)
+	_, warnings := p.run(t, "hosted"+poolFlags)
+	require.NotContains(t, warnings, "MAC address")
+
+	twin := p.vms["worker-1"].DeepCopy()
+	twin.Namespace, twin.ResourceVersion = "other", ""
+	p.Others = append(p.Others, twin)
+	_, warnings = p.run(t, "hosted"+poolFlags)
+	require.Contains(t, warnings, "warning: worker-1: its MAC address 02:00:00:c1:01:01 is also that of other/worker-1; ")
+}

@@ -52,6 +52,8 @@ type snippet struct {
 
 	// hostFile is what --dir has from earlier runs.
 	hostFile hostFile
+	// sharedMACs is the result of [vmpolicy.SharedMACs].
+	sharedMACs map[string][]string
 	// caErr is why the server's certificate was not added to CAs, and bmcErr why not all BMCs were checked.
 	caErr, bmcErr error
 }

@@ -37,7 +37,7 @@ func (s *snippet) installationWarnings() []string {
 	if s.For("abi", "ipi", "ztp", "hosted") {
 		warnings = append(warnings, s.hostWarnings(s.sizeProblem)...)
 	}
-	return slices.Concat(warnings, s.hostWarnings((*host).efiProblem), s.hostWarnings(s.dhcpProblem))
+	return slices.Concat(warnings, s.hostWarnings(s.macProblem), s.hostWarnings((*host).efiProblem), s.hostWarnings(s.dhcpProblem))
 }
 
 // hostWarnings returns one warning for all hosts that have the same problem.
