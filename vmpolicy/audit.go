@@ -7,6 +7,8 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Inventory holds the objects to audit. It is read-only.
@@ -19,6 +21,8 @@ type Inventory struct {
 	Volumes   []corev1.PersistentVolume
 	Nodes     []corev1.Node
 	KubeVirts []kubevirtv1.KubeVirt
+	// Planes is optional. The rules that one of them accepts are not reported for its members.
+	Planes []v1alpha1.VirtualizedControlPlane
 }
 
 // Options of an audit.
@@ -57,12 +61,24 @@ func Audit(inventory *Inventory, options Options) Report {
 	for _, p := range planes {
 		report.Machines += len(p.members)
 		for _, f := range a.checkPlane(p) {
-			if !slices.Contains(options.Accepted, f.Rule) {
+			if !a.accepts(p, f.Rule) {
 				report.Findings = append(report.Findings, f)
 			}
 		}
 	}
 	return report
+}
+
+// accepts reports whether the rule is accepted for all control planes, or by the VirtualizedControlPlane of p.
+func (a *audit) accepts(p *controlPlane, rule Rule) bool {
+	for i := range a.Planes {
+		plane := &a.Planes[i]
+		isItsOwn := plane.Namespace == p.namespace && plane.Name == p.members[0].cluster()
+		if isItsOwn && IsAccepted(plane, rule) {
+			return true
+		}
+	}
+	return slices.Contains(a.options.Accepted, rule)
 }
 
 func (a *audit) checkPlane(p *controlPlane) []Finding {

@@ -13,13 +13,13 @@ import (
 // Warnings applies the advisory rules, which [Audit] leaves out: a control plane that breaks them works, but is less
 // well protected. It returns at most one finding per rule and control plane.
 func Warnings(inventory *Inventory, options Options) (warnings []Finding) {
-	a := &audit{Inventory: inventory}
+	a := &audit{Inventory: inventory, options: options}
 	for _, p := range controlPlanesOf(inventory, options) {
 		if len(p.members) > MaxMembers {
 			continue
 		}
 		for _, problem := range slices.Concat(a.checkOpenedPDB(p), p.checkEtcdHealth(), p.checkPriority(), p.checkCPURequests(), p.checkDescheduler()) {
-			if !slices.Contains(options.Accepted, problem.rule) {
+			if !a.accepts(p, problem.rule) {
 				warnings = append(warnings, problem.finding(KindControlPlane, p.namespace, p.name))
 			}
 		}

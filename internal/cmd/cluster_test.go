@@ -3,8 +3,6 @@ package cmd
 import (
 	"context"
 	"errors"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -83,19 +81,13 @@ func TestNamespaceComesFromFlagOrContext(t *testing.T) {
 // lintedNamespace returns the namespace in which lint lists VMs, or "" for all.
 func lintedNamespace(t *testing.T, line string) string {
 	t.Helper()
-	paths := make(chan string, 1)
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		paths <- r.URL.Path
-		w.WriteHeader(http.StatusUnauthorized)
-	}))
-	defer server.Close()
-	connect := func(context.Context, kubeconfig.Flags) (*cmdutil.Connection, error) {
-		return &cmdutil.Connection{Cluster: kubeconfig.Cluster{Config: &rest.Config{Host: server.URL}, Namespace: "cp1"}}, nil
-	}
-	var stderr strings.Builder
-	require.Equal(t, cmdutil.ExitFailure, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv, Connect: connect}), stderr.String())
-	_, scoped, _ := strings.Cut(<-paths, "/namespaces/")
-	return strings.TrimSuffix(scoped, "/virtualmachines")
+	var listed []string
+	runUntilRequest(t, line, func(_ context.Context, namespace, _ string) error {
+		listed = append(listed, namespace)
+		return errors.New("refused")
+	})
+	require.Len(t, listed, 1)
+	return listed[0]
 }
 
 func TestTimeoutEndsARequest(t *testing.T) {

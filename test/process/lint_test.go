@@ -15,6 +15,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -101,8 +102,7 @@ func TestLintOnTheSimulator(t *testing.T) {
 func TestLintGivesTheExamplePoolNoAdviceForMembers(t *testing.T) {
 	t.Parallel()
 	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
-	fleet, err := filepath.Abs("../../manifests/examples/worker-pool.yaml")
-	require.NoError(t, err)
+	fleet := harness.File(t, fixture.WorkerPool())
 	simulator := harness.Product(t).Start(t, nil, "simulate", "--listen", harness.FreeAddress(t), "--fleet", fleet, "--kubeconfig-out", kubeconfig)
 	waitForOutput(t, simulator.Out, "serves at")
 	const note = "kubevirt-redfish: nothing was checked: all selected VMs have the label role=worker, and the rules apply only to control planes\n"
@@ -163,10 +163,10 @@ func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 		return runLint(t, kubeconfig, "-l", "vcp-cluster=prod")
 	}
 	require.Equal(t, lintResult{}, lintWith(all))
-	require.Equal(t, lintResult{1, "", "kubevirt-redfish: failed to list virtualmachines: Unauthorized\n"}, func() lintResult {
-		cluster.SetUsers()
-		return runLint(t, kubeconfig)
-	}())
+	cluster.SetUsers()
+	unknown := runLint(t, kubeconfig)
+	require.Equal(t, 1, unknown.code)
+	require.Regexp(t, `^kubevirt-redfish: failed to list virtualmachines: .*credentials\n$`, unknown.err)
 	skipped := map[string]string{
 		"persistentvolumes": "node-local disks were not checked",
 		"nodes":             "node topology and node-local disks were not checked",
@@ -174,6 +174,9 @@ func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 	}
 	for i, permission := range all {
 		for j, resource := range permission.Resources {
+			if resource == "virtualizedcontrolplanes" { // the simulator has no such kind
+				continue
+			}
 			permissions := slices.Clone(all)
 			permissions[i].Resources = slices.Delete(slices.Clone(permission.Resources), j, j+1)
 			got := lintWith(permissions)

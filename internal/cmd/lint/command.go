@@ -35,6 +35,9 @@ its VMs count as one control plane too. Otherwise the VMs without the label are
 skipped, unless --selector matches them. VMs that have the label role=worker
 instead are always skipped.
 
+A rule in spec.acceptedRules of a VirtualizedControlPlane is ignored for that
+control plane.
+
 The exit code is 0 if no rule is broken, 3 if one is, 1 if the checks could not
 run, and 2 if the command line is invalid. Warnings go to standard error, and
 change the exit code only with --strict.`
@@ -61,13 +64,13 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.bootMode, "boot-mode", "",
 		"Check the VMs' firmware against the boot `MODE` that the installer is configured for: UEFI, UEFISecureBoot or legacy. "+
 			"By default, any firmware that a VM sets explicitly is accepted.")
-	flags.StringSliceVar(&f.accepted, "accept", nil, "Ignore these `RULES`, such as pinned-disk.")
+	flags.StringSliceVar(&f.accepted, "accept", nil, "Ignore these `RULES`, such as pinned-disk, for all control planes.")
 	flags.BoolVar(&f.strict, "strict", false, "Also exit with 3 if there is a warning.")
 	cmdutil.CompleteValues(cmd, "boot-mode", text.Strings(vmpolicy.Firmwares())...)
 	cmdutil.CompleteValues(cmd, "accept", text.Strings(vmpolicy.Rules())...)
 	cmdutil.AddOutputFlag(cmd, &f.output)
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{Namespace: scope, Run: func(ctx context.Context, connection *cmdutil.Connection, _ []string) error {
-		report, err := Run(ctx, connection.Config, scope(connection), f.audit)
+		report, err := Run(ctx, connection.Client, scope(connection), f.audit)
 		if err != nil {
 			return err
 		}

@@ -1,19 +1,21 @@
 package lint
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/kubernetes"
-	"k8s.io/client-go/rest"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	kubevirtclient "kubevirt.io/client-go/kubevirt"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -26,37 +28,16 @@ type Report struct {
 	Unchecked []string `json:"unchecked,omitempty"`
 }
 
-// readTimeout bounds each request to the cluster.
-const readTimeout = time.Minute
-
 // Run audits the VMs in namespace, or in all namespaces if it is empty, with one request per resource. It skips rules
 // whose cluster-wide resources are forbidden, and fails if no VM matches.
-func Run(ctx context.Context, config *rest.Config, namespace string, options vmpolicy.Options) (*Report, error) {
-	config = rest.CopyConfig(config)
-	config.Timeout, config.WarningHandler = readTimeout, rest.NoWarnings{}
-	kube, err := kubernetes.NewForConfig(config)
+func Run(ctx context.Context, c client.Reader, namespace string, options vmpolicy.Options) (*Report, error) {
+	inventory, unchecked, err := readInventory(ctx, c, namespace)
 	if err != nil {
-		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
+		return nil, err
 	}
-	virt, err := kubevirtclient.NewForConfig(config)
-	if err != nil {
-		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
-	}
-	var report Report
-	var inventory vmpolicy.Inventory
-	for _, l := range newListers(ctx, kube, virt, namespace, &inventory) {
-		switch err := l.list(); {
-		case err == nil:
-		case l.skipped != "" && (apierrors.IsForbidden(err) || apierrors.IsNotFound(err)):
-			report.Unchecked = append(report.Unchecked, fmt.Sprintf("%s cannot be listed (%s): %s", l.resource, apierrors.ReasonForError(err), l.skipped))
-		case apierrors.IsForbidden(err) && namespace == "":
-			return nil, fmt.Errorf("failed to list %s: %w (try --namespace)", l.resource, err)
-		default:
-			return nil, fmt.Errorf("failed to list %s: %w", l.resource, err)
-		}
-	}
+	report := Report{Unchecked: unchecked}
 	options.SkipWorkers = true
-	report.Report, report.Warnings = vmpolicy.Audit(&inventory, options), vmpolicy.Warnings(&inventory, options)
+	report.Report, report.Warnings = vmpolicy.Audit(inventory, options), vmpolicy.Warnings(inventory, options)
 	if report.Machines > 0 {
 		return &report, nil
 	}
@@ -81,49 +62,53 @@ func noVMsError(namespace string, options vmpolicy.Options) error {
 	return fmt.Errorf("no VirtualMachine matches %s %s", options.Selector, scope)
 }
 
-type lister struct {
-	resource string
+// listing is one request.
+type listing struct {
+	resource  string
+	into      client.ObjectList
+	namespace string
 	// skipped describes what is not checked without the resource. If empty, the resource is required.
 	skipped string
-	list    func() error
 }
 
-func newListers(ctx context.Context, kube kubernetes.Interface, virt kubevirtclient.Interface, namespace string, in *vmpolicy.Inventory) []lister {
-	all := metav1.ListOptions{}
-	onSuccess := func(err error, assign func()) error {
-		if err == nil {
-			assign()
+// readInventory returns a line for each optional resource that cannot be listed.
+func readInventory(ctx context.Context, c client.Reader, namespace string) (_ *vmpolicy.Inventory, unchecked []string, _ error) {
+	var (
+		vms       kubevirtv1.VirtualMachineList
+		vmis      kubevirtv1.VirtualMachineInstanceList
+		budgets   policyv1.PodDisruptionBudgetList
+		claims    corev1.PersistentVolumeClaimList
+		planes    v1alpha1.VirtualizedControlPlaneList
+		volumes   corev1.PersistentVolumeList
+		nodes     corev1.NodeList
+		kubeVirts kubevirtv1.KubeVirtList
+	)
+	for _, l := range []listing{
+		{"virtualmachines", &vms, namespace, ""},
+		{"virtualmachineinstances", &vmis, namespace, ""},
+		{"poddisruptionbudgets", &budgets, namespace, ""},
+		{"persistentvolumeclaims", &claims, namespace, ""},
+		{"virtualizedcontrolplanes", &planes, namespace, "spec.acceptedRules was not applied"},
+		{"persistentvolumes", &volumes, metav1.NamespaceAll, "node-local disks were not checked"},
+		{"nodes", &nodes, metav1.NamespaceAll, "node topology and node-local disks were not checked"},
+		{"kubevirts", &kubeVirts, metav1.NamespaceAll, "migration on KubeVirt updates was not checked"},
+	} {
+		err := c.List(ctx, l.into, client.InNamespace(l.namespace))
+		isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
+		switch {
+		case err == nil:
+		case isAbsent && l.into == &planes: // lint also works where the controller is not installed
+		case l.skipped != "" && (isAbsent || apierrors.IsForbidden(err)):
+			reason := cmp.Or(apierrors.ReasonForError(err), metav1.StatusReasonNotFound)
+			unchecked = append(unchecked, fmt.Sprintf("%s cannot be listed (%s): %s", l.resource, reason, l.skipped))
+		case apierrors.IsForbidden(err) && namespace == "":
+			return nil, nil, fmt.Errorf("failed to list %s: %w (try --namespace)", l.resource, err)
+		default:
+			return nil, nil, fmt.Errorf("failed to list %s: %w", l.resource, err)
 		}
-		return err
 	}
-	return []lister{
-		{"virtualmachines", "", func() error {
-			l, err := virt.KubevirtV1().VirtualMachines(namespace).List(ctx, all)
-			return onSuccess(err, func() { in.Machines = l.Items })
-		}},
-		{"virtualmachineinstances", "", func() error {
-			l, err := virt.KubevirtV1().VirtualMachineInstances(namespace).List(ctx, all)
-			return onSuccess(err, func() { in.Instances = l.Items })
-		}},
-		{"poddisruptionbudgets", "", func() error {
-			l, err := kube.PolicyV1().PodDisruptionBudgets(namespace).List(ctx, all)
-			return onSuccess(err, func() { in.Budgets = l.Items })
-		}},
-		{"persistentvolumeclaims", "", func() error {
-			l, err := kube.CoreV1().PersistentVolumeClaims(namespace).List(ctx, all)
-			return onSuccess(err, func() { in.Claims = l.Items })
-		}},
-		{"persistentvolumes", "node-local disks were not checked", func() error {
-			l, err := kube.CoreV1().PersistentVolumes().List(ctx, all)
-			return onSuccess(err, func() { in.Volumes = l.Items })
-		}},
-		{"nodes", "node topology and node-local disks were not checked", func() error {
-			l, err := kube.CoreV1().Nodes().List(ctx, all)
-			return onSuccess(err, func() { in.Nodes = l.Items })
-		}},
-		{"kubevirts", "migration on KubeVirt updates was not checked", func() error {
-			l, err := virt.KubevirtV1().KubeVirts(metav1.NamespaceAll).List(ctx, all)
-			return onSuccess(err, func() { in.KubeVirts = l.Items })
-		}},
-	}
+	return &vmpolicy.Inventory{
+		Machines: vms.Items, Instances: vmis.Items, Budgets: budgets.Items, Claims: claims.Items,
+		Planes: planes.Items, Volumes: volumes.Items, Nodes: nodes.Items, KubeVirts: kubeVirts.Items,
+	}, unchecked, nil
 }
