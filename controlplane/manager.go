@@ -36,6 +36,8 @@ type Options struct {
 	Namespaces hosting.Namespaces
 	// BMCURL is where installers reach the BMC server. It defaults to the in-cluster Service.
 	BMCURL string
+	// BMCCertificateFile has the BMC server's certificate, which is published in each control plane's status if the file exists.
+	BMCCertificateFile string
 	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
 	ServerRole string
 	// GuardListen is the webhook's host:port. MetricsListen serves /metrics, /healthz and /readyz.
@@ -85,7 +87,7 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 	planes := &vcp.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))), ServerRole: o.ServerRole,
-		Namespaces: o.Namespaces,
+		Namespaces: o.Namespaces, BMCCertificateFile: o.BMCCertificateFile,
 	}
 	drains := &maintenance.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,

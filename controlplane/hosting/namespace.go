@@ -33,13 +33,19 @@ func GroupsIn(ctx context.Context, r client.Reader, namespace string, now time.T
 	}
 	for _, o := range byKey {
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
-			for _, m := range g.Members {
-				limitToRecorded(g, m, recordedStatus(o.Plane, m))
-			}
+			LimitToRecorded(g, o.Plane)
 			groups = append(groups, g)
 		}
 	}
 	return sortGroups(groups), nil
+}
+
+// LimitToRecorded makes no member healthier than the control plane's status says. It is for a reader that may see less
+// than the controller. plane may be nil.
+func LimitToRecorded(g *quorum.Group, plane *v1alpha1.VirtualizedControlPlane) {
+	for _, m := range g.Members {
+		limitToRecorded(g, m, recordedStatus(plane, m))
+	}
 }
 
 // recordedStatus returns what the controller last recorded about the member's current VMI, or nil.

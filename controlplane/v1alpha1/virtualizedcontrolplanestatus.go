@@ -17,6 +17,9 @@ type VirtualizedControlPlaneStatus struct {
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
 	// Message is one line about what the control plane waits for. A drain that it blocks comes first.
 	Message string `json:"message,omitempty"`
+	// BMCCertificate is the server's current TLS certificate in PEM, with which clients can verify the members' BMCs. It is
+	// absent if the controller has not been given the certificate.
+	BMCCertificate string `json:"bmcCertificate,omitempty"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name

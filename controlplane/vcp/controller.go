@@ -36,7 +36,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole and Namespaces are required.
+// Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole, BMCCertificateFile and Namespaces are required.
 type Reconciler struct {
 	// Client reads from a cache built with [hosting.CacheOptions]. Live bypasses it. Core sends evictions.
 	Client client.Client
@@ -49,6 +49,8 @@ type Reconciler struct {
 	Now                     func() time.Time
 	// ServerRole is a ClusterRole to bind the BMC server to in each control plane's namespace. If empty, none is bound.
 	ServerRole string
+	// BMCCertificateFile has the BMC server's certificate, for each control plane's status. The file need not exist.
+	BMCCertificateFile string
 	// Namespaces, if set, limits the control planes that it manages.
 	Namespaces hosting.Namespaces
 
@@ -56,6 +58,7 @@ type Reconciler struct {
 	hashCost      int
 	cachedBinding bindingLookup
 	secrets       *secretWatch
+	certificate   serverCertificate
 	// caches maps a client.ObjectKey to its *planeCache.
 	caches sync.Map
 	// propagation maps the UID of a terminating control plane to the garbage collector's finalizer that it had.
@@ -109,6 +112,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		return err
 	}
 	if err := r.watchSecrets(mgr, b); err != nil {
+		return err
+	}
+	if err := r.watchCertificate(mgr, b, all); err != nil {
 		return err
 	}
 	return b.WithOptions(controller.Options{MaxConcurrentReconciles: workers, RateLimiter: retries}).

@@ -49,6 +49,7 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 
 func (s *scope) buildStatus(conditions ...metav1.Condition) v1alpha1.VirtualizedControlPlaneStatus {
 	status := v1alpha1.VirtualizedControlPlaneStatus{ObservedGeneration: s.Plane.Generation, Conditions: slices.Clone(s.Plane.Status.Conditions)}
+	status.BMCCertificate = s.certificate.current()
 	if s.group.DisruptionAllowed() {
 		status.DisruptionsAllowed = 1
 	}

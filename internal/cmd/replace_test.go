@@ -16,7 +16,8 @@ func TestReplaceValidatesArgumentsBeforeConnecting(t *testing.T) {
 		"replace prod-0 prod-1": "one member's VM",
 		"replace prod-0 --iso ftp://images.test/a.iso": "the path of a file",
 		"replace prod-0 --iso=":                        "--iso is required",
-		"replace prod-0 --insecure":                    "--iso is required",
+		"replace prod-0 --iso-insecure":                "--iso is required",
+		"replace prod-0 --bmc-url bmc.test":            "--bmc-url",
 		"replace prod-0 --timeout 0":                   "must be positive",
 		replace + "--bmc-url bmc.test":                 "--bmc-url",
 		replace + "--ca-file doc.go":                   "no PEM certificate",
@@ -24,5 +25,13 @@ func TestReplaceValidatesArgumentsBeforeConnecting(t *testing.T) {
 		var stderr strings.Builder
 		require.Equal(t, cmdutil.ExitUsage, Run(t.Context(), strings.Fields(line), Streams{Err: &stderr}, cmdutil.Factory{Env: noEnv}), line)
 		require.Contains(t, stderr.String(), want)
+	}
+}
+
+// A user passes the same flags to every command, also for a dry run or a member that starts from a disk image.
+func TestReplaceNeedsNoISOForTheFlagsOfOtherCommands(t *testing.T) {
+	f := variables{cmdutil.PasswordVariable: "unused"}.withoutCluster(errConnected)
+	for _, flags := range []string{"--bmc-url https://bmc.test", "--insecure", "--server-namespace bmc", "-u admin", "--accept-risk ImageUnchecked"} {
+		require.Contains(t, requireLine(t, f, "replace prod-0 "+flags, cmdutil.ExitFailure), errConnected.Error())
 	}
 }

@@ -2,6 +2,8 @@ package cmd
 
 import (
 	"context"
+	"crypto/x509"
+	"encoding/pem"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -18,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
 type variables map[string]string
@@ -123,6 +126,32 @@ func TestTheEnvironmentsLoginAndTrustApplyOnlyToItsServer(t *testing.T) {
 		require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), want)
 	}
 	require.Contains(t, requireLine(t, f, "console "+other.URL+systems+"a.b", cmdutil.ExitUsage), "requires --username")
+}
+
+func TestTheCAVariableNeedsNoURLVariable(t *testing.T) {
+	t.Parallel()
+	server := newSite(t).secure
+	authority := writeFile(t, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
+	line := "list -u admin --bmc-url " + server.URL
+	v := variables{cmdutil.PasswordVariable: e2e.Password, cmdutil.CAFileVariable: authority}
+	f := v.withoutCluster(kubeconfig.ErrNotFound)
+	requireLine(t, f, line, cmdutil.ExitOK)
+
+	v[cmdutil.CAFileVariable] = "doc.go"
+	for _, line := range []string{line, "boot prod --iso a.iso", "replace prod-0", "console vm/a", "preflight -f prod.yaml"} {
+		require.Contains(t, requireLine(t, f, line, cmdutil.ExitUsage), "$"+cmdutil.CAFileVariable+": doc.go contains no PEM certificate")
+	}
+	requireLine(t, f, line+" --ca-file "+authority, cmdutil.ExitOK)
+	requireLine(t, f, line+" --insecure", cmdutil.ExitOK)
+
+	other, _ := pki.SelfSigned(t, &x509.Certificate{})
+	v[cmdutil.CAFileVariable] = writeFile(t, other)
+	require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), "the CAs came from $"+cmdutil.CAFileVariable)
+
+	v[cmdutil.CAFileVariable], v[cmdutil.URLVariable] = authority, "https://127.0.0.1:1"
+	require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), "--ca-file", "it belongs to the server of the URL variable")
+	v[cmdutil.CAFileVariable], v[cmdutil.URLVariable], v[cmdutil.InsecureVariable] = "", "", "true"
+	require.Contains(t, requireLine(t, f, line, cmdutil.ExitFailure), "--ca-file", "verification is never off for all servers")
 }
 
 func TestAnInvalidVariableIsNamed(t *testing.T) {

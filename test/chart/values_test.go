@@ -107,6 +107,12 @@ expose: {host: bmc.example.com}`, map[string]string{
 		"Certificate/kubevirt-redfish .spec['dnsNames', 'ipAddresses', 'secretName']": `["bmc.example.com"] ["192.0.2.1"] kubevirt-redfish-certificate`,
 		volume(server, "tls", "secret.secretName"):                                    "kubevirt-redfish-certificate", env(server, "KUBEVIRT_REDFISH_SERVER_TLS_CERT_FILE"): "/app/tls/tls.crt",
 	}},
+	"the controller gets the generated certificate without its key": {"", map[string]string{
+		volume(controller, "bmc-certificate", "secret"): `{"items":[{"key":"tls.crt","path":"tls.crt"}],"optional":true,"secretName":"kubevirt-redfish-tls"}`,
+	}},
+	"the controller gets the certificate of cert-manager": {"tls: {certManager: {issuerRef: {name: ca}}}", map[string]string{
+		volume(controller, "bmc-certificate", "secret.secretName"): "kubevirt-redfish-certificate",
+	}},
 	"cert-manager without a host": {"tls: {certManager: {issuerRef: {name: ca}}}", map[string]string{"Certificate/kubevirt-redfish .spec.dnsNames[0]": "kubevirt-redfish.bmc.svc"}},
 	"CAs": {"{tls: {clientCA: " + pem + "}, trustedCA: {bundle: " + pem + "}}", map[string]string{
 		`ConfigMap/kubevirt-redfish-client-ca .data.ca\.crt`: "-----BEGIN CERTIFICATE-----\n{{ x }}: #\n", env(server, "KUBEVIRT_REDFISH_SERVER_TLS_CLIENT_CA_FILE"): "/app/client-ca/ca.crt",

@@ -115,7 +115,7 @@ func TestLabGuidesRehearsal(t *testing.T) {
 	t.Run("a wrong external address", func(t *testing.T) {
 		report := s.rehearse(t, 3, "bmc: {url: 'https://"+guideHost+":1'}")
 		require.Regexp(t, `(NotChecked +rehearsal-.*\n){5}`, report)
-		require.Regexp(t, `Failed +rehearsal-login: The BMC is unreachable: .*\n +fix: set spec.bmc.url .*\n\nPreflight failed`, report)
+		require.Regexp(t, `Failed +rehearsal-login: The BMC is unreachable: .*\n +fix: set spec.bmc.url .*\n\n(These checks were not made: .*\n)?Preflight failed`, report)
 	})
 	t.Run("no external address", func(t *testing.T) {
 		report := s.rehearse(t, 3, "bmc: {url: 'https://kubevirt-redfish.kubevirt-redfish.svc:8443'}")

@@ -15,7 +15,7 @@ import (
 )
 
 // These variables name a server in place of a kubeconfig. The others count only together with URLVariable, so that the
-// settings for one server never apply to another.
+// settings for one server never apply to another. CAFileVariable also counts if URLVariable names no server at all.
 const (
 	URLVariable      = "KUBEVIRT_REDFISH_BMC_URL"
 	UsernameVariable = "KUBEVIRT_REDFISH_USERNAME"
@@ -29,8 +29,8 @@ const BMCHelp = `This command talks to the kubevirt-redfish server, which acts a
 certificate and a login through your kubeconfig. If you have no kubeconfig, give
 --bmc-url and --username, or set $` + URLVariable + ` and
 $` + UsernameVariable + `. Together with these variables, you can set
-$` + CAFileVariable + ` or $` + InsecureVariable + ` in place of --ca-file or
---insecure.`
+$` + InsecureVariable + ` in place of --insecure. With or without them, you can
+set $` + CAFileVariable + ` in place of --ca-file.`
 
 // urlFromEnvironment returns "" if the command line says where to connect, or as whom in Kubernetes.
 func (f Factory) urlFromEnvironment(cmd *cobra.Command) string {
@@ -43,6 +43,21 @@ func (f Factory) urlFromEnvironment(cmd *cobra.Command) string {
 func (f Factory) variable(name string) string {
 	value, _ := f.Env(name)
 	return value
+}
+
+// generalCAFile returns [CAFileVariable], unless that belongs to the server of [URLVariable].
+func (f Factory) generalCAFile() string {
+	if f.variable(URLVariable) != "" {
+		return ""
+	}
+	return f.variable(CAFileVariable)
+}
+
+// ReadCAs is [ReadCAFile] for the value of --ca-file, or else for [CAFileVariable]. It returns nil if neither applies.
+func (f Factory) ReadCAs(flag string) ([]byte, error) {
+	flags := TLSFlags{caFile: flag}
+	flags.defaultTo(f.generalCAFile())
+	return flags.readCAs()
 }
 
 // ValidateWithEnvironment is [BMCFlags.Validate] after [BMCFlags.ReadEnvironment].
@@ -72,7 +87,7 @@ func (f *BMCFlags) ReadEnvironment(factory Factory, cmd *cobra.Command) (err err
 	if cmd.Flags().Changed("ca-file") || cmd.Flags().Changed("insecure") {
 		return nil
 	}
-	f.tls.caFile = factory.variable(CAFileVariable)
+	f.tls.defaultTo(factory.variable(CAFileVariable))
 	if f.tls.insecure, err = strconv.ParseBool(cmp.Or(factory.variable(InsecureVariable), "false")); err != nil {
 		return errors.New("$" + InsecureVariable + " must be true or false")
 	}

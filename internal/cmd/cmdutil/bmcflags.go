@@ -42,11 +42,6 @@ func (f *BMCFlags) AddTo(cmd *cobra.Command) {
 	f.Login.addTo(cmd)
 }
 
-// IsSet reports whether one of the flags was given.
-func (f *BMCFlags) IsSet() bool {
-	return f.URL != "" || f.namespace != "" || f.tls.IsSet() || f.Login.IsSet()
-}
-
 // Validate also reads the files that the flags name.
 func (f *BMCFlags) Validate(factory Factory, cmd *cobra.Command) (err error) {
 	if f.URL != "" {
@@ -54,6 +49,7 @@ func (f *BMCFlags) Validate(factory Factory, cmd *cobra.Command) (err error) {
 			return fmt.Errorf("--bmc-url %w", err)
 		}
 	}
+	f.tls.defaultTo(factory.generalCAFile())
 	config, err := f.tls.Config()
 	if err != nil {
 		return err
@@ -94,6 +90,9 @@ func (f *BMCFlags) Explain(err error) error {
 	}
 	if f.Login.usesVariable && bmc.HasStatus(err, http.StatusUnauthorized) {
 		return fmt.Errorf("%w (the password came from $%s)", err, PasswordVariable)
+	}
+	if f.tls.usesVariable && bmc.IsUntrusted(err) {
+		return fmt.Errorf("%w (the CAs came from $%s)", err, CAFileVariable)
 	}
 	return err
 }

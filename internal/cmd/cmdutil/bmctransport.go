@@ -40,6 +40,8 @@ type TLSFlags struct {
 	caFile   string
 	insecure bool
 	client   ClientCertificateFlags
+	// usesVariable is true if caFile is that of [CAFileVariable].
+	usesVariable bool
 }
 
 // AddTo registers --ca-file, --insecure, --client-cert and --client-key.
@@ -51,8 +53,25 @@ func (f *TLSFlags) AddTo(cmd *cobra.Command) {
 	f.client.AddTo(cmd)
 }
 
-// IsSet reports whether one of the flags was given.
-func (f *TLSFlags) IsSet() bool { return *f != TLSFlags{} }
+// defaultTo takes the value of [CAFileVariable] unless the user has already said whom to trust.
+func (f *TLSFlags) defaultTo(variable string) {
+	if f.caFile == "" && !f.insecure {
+		f.caFile = variable
+		f.usesVariable = variable != ""
+	}
+}
+
+// readCAs returns nil if no file is named.
+func (f *TLSFlags) readCAs() ([]byte, error) {
+	switch {
+	case f.caFile == "":
+		return nil, nil
+	case f.usesVariable:
+		return readCertificates("$"+CAFileVariable, f.caFile)
+	default:
+		return ReadCAFile(f.caFile)
+	}
+}
 
 // Config reads the files that the flags name.
 func (f *TLSFlags) Config() (*tls.Config, error) {
@@ -67,7 +86,7 @@ func (f *TLSFlags) Config() (*tls.Config, error) {
 	if f.caFile == "" {
 		return config, nil
 	}
-	roots, err := ReadCAFile(f.caFile)
+	roots, err := f.readCAs()
 	if err != nil {
 		return nil, err
 	}
@@ -121,13 +140,16 @@ func (f *ClientCertificateFlags) Load() ([]tls.Certificate, error) {
 }
 
 // ReadCAFile returns PEM with at least one certificate.
-func ReadCAFile(path string) ([]byte, error) {
+func ReadCAFile(path string) ([]byte, error) { return readCertificates("--ca-file", path) }
+
+// readCertificates blames its errors on origin, which is a flag or a variable.
+func readCertificates(origin, path string) ([]byte, error) {
 	text, err := inputfile.ReadPEM(path)
 	if err != nil {
-		return nil, fmt.Errorf("--ca-file: %w", err)
+		return nil, fmt.Errorf("%s: %w", origin, err)
 	}
 	if !x509.NewCertPool().AppendCertsFromPEM(text) {
-		return nil, fmt.Errorf("--ca-file: %s contains no PEM certificate", path)
+		return nil, fmt.Errorf("%s: %s contains no PEM certificate", origin, path)
 	}
 	return text, nil
 }

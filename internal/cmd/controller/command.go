@@ -80,6 +80,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		"Manage only the control planes in these `NAMESPACES`, separated by commas. The default is all namespaces.")
 	flags.StringVar(&o.BMCURL, "bmc-url", "",
 		"Tell installers to reach the server at this `URL`. The default is the address of the server's Service.")
+	flags.StringVar(&o.BMCCertificateFile, "bmc-certificate-file", "/app/bmc-certificate/tls.crt",
+		"Publish the server's certificate from this PEM `FILE` in the status of each control plane, if the file exists.")
 	flags.StringVar(&o.ServerRole, "server-role", "", "Bind the server to the ClusterRole with this `NAME` in each control plane's namespace.")
 	flags.StringVar(&o.GuardListen, "listen", ":9443", "Serve the eviction guard at this `ADDRESS`, given as host:port.")
 	flags.StringVar(&o.MetricsListen, "metrics-listen", ":8080", "Serve metrics and health checks at this `ADDRESS`, given as host:port.")

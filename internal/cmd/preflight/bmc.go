@@ -29,7 +29,7 @@ func (p *Prober) checkBMC(ctx context.Context, plane *v1alpha1.VirtualizedContro
 		if err != nil {
 			return preflight.Failed.Because("spec.bmc.url %v.", err).WithFix(fixBMCURL)
 		}
-		if r := p.checkPath(ctx, service, bmc.ServiceRoot, ""); r.Status != preflight.Passed {
+		if r := p.endpointOf(plane, service).checkPath(ctx, bmc.ServiceRoot, ""); r.Status != preflight.Passed {
 			return r
 		}
 	}
@@ -70,7 +70,7 @@ func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedCont
 	if result.Status != preflight.Passed {
 		return result
 	}
-	if r := p.checkPath(ctx, address.Service, address.Path(), login.Authorization()); r.Status != preflight.Passed {
+	if r := p.endpointOf(plane, address.Service).checkPath(ctx, address.Path(), login.Authorization()); r.Status != preflight.Passed {
 		return r
 	}
 	var vm kubevirtv1.VirtualMachine
@@ -82,7 +82,7 @@ func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedCont
 
 // checkIdentity finds a copied control plane whose installer would overwrite the original.
 func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address bmc.Address, login bmc.Login) preflight.Result {
-	c := bmc.NewClient(address.Service, login.Authorization(), p.BMC)
+	c := bmc.NewClient(address.Service, login.Authorization(), p.transportFor(t.Plane))
 	defer c.CloseIdleConnections()
 	err := bmcaccess.VerifyAddress(ctx, t, address, c)
 	switch {
@@ -95,14 +95,39 @@ func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address 
 	}
 }
 
+// transportFor also trusts the certificate in the control plane's status, which a team cannot read elsewhere.
+func (p *Prober) transportFor(plane *v1alpha1.VirtualizedControlPlane) bmc.Transport {
+	transport := p.BMC
+	if certificate := bmc.FirstCertificate([]byte(plane.Status.BMCCertificate)); certificate != nil {
+		transport.TLS = p.BMC.TLS.Clone()
+		transport.TLS.RootCAs = p.BMC.TLS.RootCAs.Clone()
+		transport.TLS.RootCAs.AddCert(certificate)
+	}
+	return transport
+}
+
+// endpoint is the server at an address of one control plane.
+type endpoint struct {
+	service   bmc.Service
+	transport bmc.Transport
+	// awaitsCertificate is true if the user can verify the server only once the control plane has a status.
+	awaitsCertificate bool
+}
+
+func (p *Prober) endpointOf(plane *v1alpha1.VirtualizedControlPlane, service bmc.Service) endpoint {
+	isNew := len(plane.Status.Members) == 0
+	return endpoint{service: service, transport: p.transportFor(plane), awaitsCertificate: isNew && p.IsCertificateHidden && p.Roots == nil}
+}
+
 // checkPath sends one GET, and only over verified TLS.
-func (p *Prober) checkPath(ctx context.Context, service bmc.Service, path, authorization string) preflight.Result {
+func (e endpoint) checkPath(ctx context.Context, path, authorization string) preflight.Result {
+	service := e.service
 	if !service.UsesTLS() {
 		return preflight.Warning.Because("%s is not an https URL, so credentials were not sent.", service).WithFix("use https in spec.bmc.url")
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	c := bmc.NewClient(service, authorization, p.BMC)
+	c := bmc.NewClient(service, authorization, e.transport)
 	defer c.CloseIdleConnections()
 	err := c.Get(ctx, path, nil)
 	switch {
@@ -113,6 +138,9 @@ func (p *Prober) checkPath(ctx context.Context, service bmc.Service, path, autho
 			WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
 	case bmc.IsForAnotherName(err):
 		return preflight.Failed.Because("%v.", err).WithFix(bmc.FixCertificateName)
+	case bmc.IsUntrusted(err) && e.awaitsCertificate:
+		return preflight.NotChecked.Because("The certificate of %s cannot be verified before the control plane exists.", service).
+			WithFix("run it again when the control plane is provisioned, or pass --ca-file")
 	case bmc.IsUntrusted(err):
 		return preflight.Failed.Because("%v.", err).WithFix("pass the certificate's CA to the installer and --ca-file, or renew the certificate if it has expired")
 	case bmc.IsHandshakeRefused(err):

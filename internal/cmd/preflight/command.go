@@ -161,10 +161,8 @@ func (o *preflightFlags) complete(cmd *cobra.Command, factory cmdutil.Factory) e
 	if err != nil {
 		return err
 	}
-	if o.caFile != "" {
-		if o.Roots, err = cmdutil.ReadCAFile(o.caFile); err != nil {
-			return err
-		}
+	if o.Roots, err = factory.ReadCAs(o.caFile); err != nil {
+		return err
 	}
 	o.BMC = factory.BMCTransport(bmcTLSConfig(o.Roots, certificates))
 	o.ISOMaxSize = o.maxSize.Value()
@@ -216,6 +214,8 @@ func (o *preflightFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil
 	// If the certificate is needed but cannot be found, the check bmc says so.
 	if certificate, err := bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{Namespace: o.serverNamespace}).Certificate(ctx); err == nil {
 		o.BMC.TLS.RootCAs.AddCert(certificate)
+	} else {
+		o.IsCertificateHidden = true
 	}
 	prober := Prober{Options: o.Options, Client: c.Client, Applied: applied, Resolve: net.DefaultResolver.LookupHost, Dial: new(net.Dialer).DialContext}
 	report, err := prober.Run(ctx, plane)

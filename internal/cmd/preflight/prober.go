@@ -19,6 +19,8 @@ const requestTimeout = 30 * time.Second
 // Options configures the optional checks.
 type Options struct {
 	BMC bmc.Transport
+	// IsCertificateHidden is true if the user cannot read the server's certificate from the installation.
+	IsCertificateHidden bool
 	// Roots holds additional CAs for the image server in PEM.
 	Roots []byte
 	// ISO is the optional installer image URL. ISOMaxSize is its limit in bytes; 0 is no limit.

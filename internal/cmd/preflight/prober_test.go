@@ -67,8 +67,23 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 			var plane v1alpha1.VirtualizedControlPlane
 			plane.Spec.BMC.URL, plane.Status.Members = server.URL, []v1alpha1.MemberStatus{{Name: "a", BMCAddress: c.address, BMCSecretName: "bmc"}}
 			require.Regexp(t, c.want, p.checkBMC(t.Context(), &plane))
+
+			p.BMC.TLS = bmcTLSConfig(nil, nil)
+			plane.Status.BMCCertificate = string(c.roots)
+			require.Regexp(t, c.want, p.checkBMC(t.Context(), &plane), "the published certificate does the same as --ca-file")
 		})
 	}
+}
+
+func TestATeamsNewControlPlaneDoesNotFailForACertificateThatItWillPublish(t *testing.T) {
+	server := httptest.NewTLSServer(http.NotFoundHandler())
+	defer server.Close()
+	p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(nil, nil)}, IsCertificateHidden: true}}
+	var plane v1alpha1.VirtualizedControlPlane
+	plane.Spec.BMC.URL = server.URL
+	require.Regexp(t, "NotChecked .*before the control plane exists", p.checkBMC(t.Context(), &plane))
+	plane.Status.Members = []v1alpha1.MemberStatus{{Name: "a"}}
+	require.Regexp(t, "Failed .*--ca-file", p.checkBMC(t.Context(), &plane))
 }
 
 func TestVIPMustBeUnusedUntilMembersRun(t *testing.T) {

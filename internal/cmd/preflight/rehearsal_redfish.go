@@ -117,7 +117,7 @@ func (r *rehearsal) logIn(ctx context.Context) (preflight.Result, error) {
 	if result.Status != preflight.Passed {
 		return result, nil
 	}
-	r.address, r.session = address, bmc.NewClient(address.Service, login.Authorization(), r.BMC)
+	r.address, r.session = address, bmc.NewClient(address.Service, login.Authorization(), r.transportFor(r.plane))
 	if address.Service.UsesTLS() {
 		r.awaitLogin(ctx)
 	}

@@ -7,11 +7,13 @@ import (
 	"io"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
@@ -50,6 +52,8 @@ type replacement struct {
 	record member.Replacement
 	// abandonedVM identifies the unfinished replacement whose record this one overwrites. It is empty if there is none.
 	abandonedVM types.UID
+	// areLeasesHidden is true if the user may not read the Lease that says how old the target cluster's verdicts are.
+	areLeasesHidden bool
 	// notes follow the warning. isUnchecked is true if one is about a check that could not be made.
 	notes       []string
 	isUnchecked bool
@@ -64,7 +68,8 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	if err != nil {
 		return err
 	}
-	r := &replacement{Options: o, client: c, plane: plane}
+	_, err = healthlease.Read(ctx, c) // any other error recurs when the control plane is read
+	r := &replacement{Options: o, client: c, plane: plane, areLeasesHidden: apierrors.IsForbidden(err)}
 	r.report = cmdutil.Progress(func(line string) { _, _ = fmt.Fprintf(o.Out, "%s: %s\n", o.Member.Name, line) })
 	if err := r.plan(ctx); err != nil {
 		return fmt.Errorf("cannot replace %s: %w", o.Member.Name, err)

@@ -64,6 +64,9 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 		return nil, err
 	}
 	s.group = quorum.Observe(s.Objects, r.Now())
+	if r.areLeasesHidden && s.group.Target != nil { // the controller knows whether the verdicts are stale
+		hosting.LimitToRecorded(s.group, s.Plane)
+	}
 	s.member = s.group.Member(r.Member.Name)
 	if s.member.VM != nil && !s.Controls(s.member) {
 		return nil, fmt.Errorf("the VM does not belong to %s; see its condition %s", r.plane, v1alpha1.Provisioned)

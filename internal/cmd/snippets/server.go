@@ -45,7 +45,7 @@ func (s *snippet) needsCA() bool {
 }
 
 func (s *snippet) findCA(ctx context.Context, finder *bmcaccess.Finder) {
-	certificate, err := finder.SelfSignedCertificate(ctx, s.Hosts[0].Address.Service)
+	certificate, err := finder.SelfSignedCertificate(ctx, s.Hosts[0].Address.Service, s.Status.BMCCertificate)
 	if err != nil {
 		s.caErr = err
 		return

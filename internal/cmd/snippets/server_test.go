@@ -16,10 +16,12 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
@@ -171,4 +173,14 @@ func TestUncheckedBMCsOfWorkersAreReported(t *testing.T) {
 	d.addWorker()
 	_, warnings = d.ask(t, Options{Kind: "ztp"})
 	require.Contains(t, warnings, "failed to check the BMCs: found no server")
+}
+
+func TestATeamsInstallerGetsTheCertificateFromTheStatus(t *testing.T) {
+	d := newServed(t)
+	published := d.installation.TLS.Data[corev1.TLSCertKey]
+	s := d.newSnippet(t, Options{Kind: "ipi"})
+	s.Status.BMCCertificate = string(published)
+	s.askServer(t.Context(), bmcaccess.NewFinder(d.Builder().WithIndex(&appsv1.Deployment{}, "metadata.name", func(client.Object) []string { return nil }).Build(),
+		kubeconfig.Cluster{}, bmcaccess.Options{}), time.Time{})
+	require.Equal(t, []*x509.Certificate{bmc.FirstCertificate(published)}, s.CAs)
 }

@@ -1,7 +1,6 @@
 package vm
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -33,14 +32,15 @@ func NewInstaller(factory cmdutil.Factory, cmd *cobra.Command) *Installer {
 	return i
 }
 
-// Validate checks the flags. They are optional as a whole, but each needs --iso.
+// Validate checks the flags. Only those that describe the image need --iso, so that a user can pass the same flags for the
+// server to every command.
 func (i *Installer) Validate(cmd *cobra.Command) error {
 	f := &i.flags
 	hasImageFlags := cmd.Flags().Changed("iso") || f.image != (imageFlags{})
-	if !hasImageFlags && !f.bmc.IsSet() && len(f.accepted) == 0 {
-		return nil
+	if err := f.bmc.Validate(f.factory, cmd); err != nil || !hasImageFlags {
+		return err
 	}
-	return cmp.Or(f.bmc.Validate(f.factory, cmd), f.image.validate(f.factory, cmd))
+	return f.image.validate(f.factory, cmd)
 }
 
 // HasImage reports whether --iso is set. Without it there is nothing to boot.

@@ -48,6 +48,13 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: trusted-ca, mountPath: /app/trusted-ca, readOnly: true}
+            - {name: bmc-certificate, mountPath: /app/bmc-certificate, readOnly: true}
       volumes:
         - name: trusted-ca
           configMap: {name: kubevirt-redfish-trusted-ca}
+        # The server's certificate without its key, for the status of control planes. The server may have yet to generate it.
+        - name: bmc-certificate
+          secret:
+            secretName: kubevirt-redfish-tls
+            items: [{key: tls.crt, path: tls.crt}]
+            optional: true

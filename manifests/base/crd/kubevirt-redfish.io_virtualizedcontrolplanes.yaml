@@ -81,7 +81,7 @@ spec:
             properties:
               acceptedRules:
                 description: |-
-                  AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
+                  AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that lint and the Compliant condition ignore.
                   With etcd-health, drains and rollouts go on although the target cluster is not connected, and can then end etcd's quorum.
                 items:
                   enum:
@@ -1587,6 +1587,11 @@ spec:
           status:
             description: VirtualizedControlPlaneStatus is the last observed state.
             properties:
+              bmcCertificate:
+                description: |-
+                  BMCCertificate is the server's current TLS certificate in PEM, with which clients can verify the members' BMCs. It is
+                  absent if the controller has not been given the certificate.
+                type: string
               conditions:
                 description: |-
                   Conditions are PreflightPassed, Provisioned, Placed, Installing, Available, Degraded, Drainable, Progressing,

@@ -42,16 +42,29 @@ func (f *Finder) Certificate(ctx context.Context) (*x509.Certificate, error) {
 	return f.server.certificate, nil
 }
 
+// knownCertificate returns the installation's certificate, or else the one in the PEM of a control plane's status, or nil.
+// The installation's comes first, because the status follows a rotation later.
+func (f *Finder) knownCertificate(published string) *x509.Certificate {
+	if f.server != nil && f.server.certificate != nil {
+		return f.server.certificate
+	}
+	return bmc.FirstCertificate([]byte(published))
+}
+
 // SelfSignedCertificate returns the installation's certificate if a client of service can keep it as its CA. One from
-// an issuer does not qualify, because it is replaced whenever it is renewed.
-func (f *Finder) SelfSignedCertificate(ctx context.Context, service bmc.Service) (*x509.Certificate, error) {
-	c, err := f.Certificate(ctx)
-	if err != nil {
+// an issuer does not qualify, because it is replaced whenever it is renewed. published is the PEM in a control
+// plane's status, or "".
+func (f *Finder) SelfSignedCertificate(ctx context.Context, service bmc.Service, published string) (*x509.Certificate, error) {
+	_, err := f.Certificate(ctx)
+	c := f.knownCertificate(published)
+	if c == nil {
 		return nil, err
 	}
-	for _, e := range f.server.externalEntries() {
-		if e.Host == service.Hostname() && !e.ShowsServerCertificate() {
-			return nil, fmt.Errorf("%s ends TLS with a certificate of its own", e)
+	if f.server != nil {
+		for _, e := range f.server.externalEntries() {
+			if e.Host == service.Hostname() && !e.ShowsServerCertificate() {
+				return nil, fmt.Errorf("%s ends TLS with a certificate of its own", e)
+			}
 		}
 	}
 	if err := c.VerifyHostname(service.Hostname()); err != nil {

@@ -75,6 +75,7 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 			return nil, fmt.Errorf("bmcAddress: %w", err)
 		}
 		key.member = address.Service
+		key.certificate = t.Plane.Status.BMCCertificate
 	}
 	r, err := f.findRoute(ctx, key)
 	if err != nil {

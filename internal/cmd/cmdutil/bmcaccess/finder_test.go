@@ -79,7 +79,7 @@ var (
 	ownHeader   = bmc.Login{Username: "a", Password: "the VM's own"}.Authorization()
 )
 
-const serviceHost = "kubevirt-redfish.bmc.svc"
+const serviceHost, externalHost = "kubevirt-redfish.bmc.svc", "bmc.example.test"
 
 func newWorld(t *testing.T, changes []func(*world)) *world {
 	t.Helper()
@@ -90,7 +90,7 @@ func newWorld(t *testing.T, changes []func(*world)) *world {
 	w.cluster.Config = &rest.Config{BearerToken: "of-the-kubeconfig"}
 	w.Transport.TLS = &tls.Config{}
 	w.Transport.Dial = func(_ context.Context, network, address string) (net.Conn, error) {
-		if address == serviceHost+":8443" {
+		if address == serviceHost+":8443" || address == externalHost+":443" {
 			address = w.genuine.Listener.Addr().String()
 		}
 		return net.Dial(network, address)
@@ -158,10 +158,14 @@ func (w *world) makeMember(service string) {
 
 func member(w *world)           { w.makeMember("https://" + serviceHost + ":8443") }
 func redirectedMember(w *world) { w.makeMember(w.tenant.URL) }
+func published(w *world)        { w.Plane.Status.BMCCertificate = string(w.genuine.certificate) }
 func ownSecret(w *world)        { w.VM.Annotations = map[string]string{markers.Credentials: "a-bmc"} }
 func insecure(w *world)         { w.Transport.TLS.InsecureSkipVerify = true }
 func givenLogin(w *world)       { w.Login = Login{Authorization: "Bearer given", Description: "a file"} }
 func genuineURL(w *world)       { w.Service = bmc.Service(w.genuine.URL) }
+
+// memberAtExternalName has an address for which the certificate is valid.
+func memberAtExternalName(w *world) { w.makeMember("https://" + externalHost) }
 
 func copiedSecret(w *world) {
 	ownSecret(w)
@@ -196,9 +200,13 @@ func TestCredentialsReachOnlyTheInstallation(t *testing.T) {
 		"given URL":             {changes{genuineURL}, adminHeader, external},
 		"all given":             {changes{noBinding, genuineURL, insecure, givenLogin}, "Bearer given", external},
 
-		"member":                            {changes{member}, ownHeader, forwarded},
-		"member with another address":       {changes{redirectedMember, insecure}, ownHeader, forwarded},
-		"member with narrow permissions":    {changes{member, noBinding, insecure}, ownHeader, "svc:8443 with"},
+		"member":                              {changes{member}, ownHeader, forwarded},
+		"member with another address":         {changes{redirectedMember, insecure}, ownHeader, forwarded},
+		"member with narrow permissions":      {changes{member, noBinding, insecure}, ownHeader, "svc:8443 with"},
+		"member with a published certificate": {changes{memberAtExternalName, published, noBinding}, ownHeader, externalHost + " with"},
+		"published certificate and given URL": {
+			changes{member, published, noBinding, func(w *world) { w.Service = "https://" + externalHost }}, ownHeader, externalHost + " with",
+		},
 		"tenant's address and admin":        {changes{redirectedMember, insecure, deny("a-bmc")}, adminHeader, forwarded},
 		"tenant's address and given login":  {changes{redirectedMember, insecure, givenLogin}, "Bearer given", forwarded},
 		"tenant's address and a user token": {changes{redirectedMember, insecure, deny("a-bmc"), tokens("{enabled: true}")}, "Bearer of-the-kubeconfig", forwarded},
@@ -221,17 +229,28 @@ func TestNoCredentialsAreSentInDoubt(t *testing.T) {
 		changes changes
 		want    string
 	}{
-		"unreadable binding":     {changes{deny(install.IdentityBinding), givenLogin}, "--server-namespace.*--bmc-url"},
-		"only a look-alike":      {changes{hideDeployment, ownSecret}, "--server-namespace"},
-		"unreadable certificate": {changes{deny(install.TLSSecret)}, "failed to verify certificate"},
-		"another certificate":    {changes{func(w *world) { w.installation.TLS.Data[corev1.TLSCertKey] = w.tenant.certificate }}, "failed to verify certificate"},
-		"--ca-file wins":         {changes{func(w *world) { w.Transport.TLS.RootCAs = x509.NewCertPool() }}, "failed to verify certificate"},
-		"another server's URL":   {changes{insecure, func(w *world) { w.Service = bmc.Service(w.tenant.URL) }}, "does not have the certificate.*--username"},
-		"URL without TLS":        {changes{func(w *world) { w.Service = bmc.Service("http://" + w.genuine.Listener.Addr().String()) }}, "does not have the certificate"},
-		"tokens are off":         {changes{tokens("{enabled: false}")}, noLogin},
-		"tokens need audiences":  {changes{tokens("{enabled: true, audiences: [bmc]}")}, noLogin},
-		"impersonation":          {changes{tokens("{enabled: true}"), func(w *world) { w.cluster.Config.Impersonate.UserName = "other" }}, noLogin},
-		"no password yet":        {changes{func(w *world) { w.installation.Admin.Data = nil }}, "has the server started"},
+		"unreadable binding":         {changes{deny(install.IdentityBinding), givenLogin}, "--server-namespace.*--bmc-url"},
+		"only a look-alike":          {changes{hideDeployment, ownSecret}, "--server-namespace"},
+		"unreadable certificate":     {changes{deny(install.TLSSecret)}, "failed to verify certificate"},
+		"another certificate":        {changes{func(w *world) { w.installation.TLS.Data[corev1.TLSCertKey] = w.tenant.certificate }}, "failed to verify certificate"},
+		"--ca-file wins":             {changes{func(w *world) { w.Transport.TLS.RootCAs = x509.NewCertPool() }}, "failed to verify certificate"},
+		"another server's URL":       {changes{insecure, func(w *world) { w.Service = bmc.Service(w.tenant.URL) }}, "does not have the certificate.*--username"},
+		"URL without TLS":            {changes{func(w *world) { w.Service = bmc.Service("http://" + w.genuine.Listener.Addr().String()) }}, "does not have the certificate"},
+		"no published certificate":   {changes{memberAtExternalName, deny(install.IdentityBinding)}, "failed to verify certificate"},
+		"published for another name": {changes{member, published, deny(install.IdentityBinding)}, "failed to verify certificate"},
+		"published by another server": {changes{memberAtExternalName, deny(install.IdentityBinding), func(w *world) {
+			w.Plane.Status.BMCCertificate = string(w.tenant.certificate)
+		}}, "failed to verify certificate"},
+		"published and a given login": {changes{memberAtExternalName, published, deny(install.IdentityBinding), givenLogin, func(w *world) {
+			w.Service = "https://" + externalHost
+		}}, "failed to verify certificate"},
+		"--ca-file wins over the published one": {changes{memberAtExternalName, published, deny(install.IdentityBinding), func(w *world) {
+			w.Transport.TLS.RootCAs = x509.NewCertPool()
+		}}, "failed to verify certificate"},
+		"tokens are off":        {changes{tokens("{enabled: false}")}, noLogin},
+		"tokens need audiences": {changes{tokens("{enabled: true, audiences: [bmc]}")}, noLogin},
+		"impersonation":         {changes{tokens("{enabled: true}"), func(w *world) { w.cluster.Config.Impersonate.UserName = "other" }}, noLogin},
+		"no password yet":       {changes{func(w *world) { w.installation.Admin.Data = nil }}, "has the server started"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, tc.changes)

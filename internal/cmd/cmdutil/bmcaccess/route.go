@@ -37,9 +37,10 @@ func (r route) String() string {
 
 // routeKey holds all that makes the routes of two VMs differ.
 type routeKey struct {
-	// member is the URL in the control plane's status. It is set only for a member's own login.
-	member   bmc.Service
-	borrowed bool
+	// member and certificate are the URL and the PEM in the control plane's status. They are set only for a member's own login.
+	member      bmc.Service
+	certificate string
+	borrowed    bool
 }
 
 func (f *Finder) findRoute(ctx context.Context, key routeKey) (route, error) {
@@ -63,9 +64,9 @@ func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
 	case f.Service != "" && key.borrowed:
 		return f.provenRoute(ctx)
 	case f.Service != "":
-		return f.direct(f.Service), nil
+		return f.trusting(f.Service, f.knownCertificate(key.certificate)), nil
 	case key.member != "":
-		return f.memberRoute(ctx, key.member)
+		return f.memberRoute(ctx, key)
 	case err != nil:
 		return route{}, fmt.Errorf("%w; or give its URL with --bmc-url", err)
 	}
@@ -93,7 +94,8 @@ func (f *Finder) provenRoute(ctx context.Context) (route, error) {
 
 // memberRoute prefers the installation, because a copied control plane still has the address of the original's server.
 // It falls back on that address, which needs no permission outside the member's namespace.
-func (f *Finder) memberRoute(ctx context.Context, service bmc.Service) (route, error) {
+func (f *Finder) memberRoute(ctx context.Context, key routeKey) (route, error) {
+	service := key.member
 	failure := f.serverErr
 	if f.server != nil {
 		r, err := firstToAnswer(ctx, f.serverRoutes())
@@ -105,7 +107,7 @@ func (f *Finder) memberRoute(ctx context.Context, service bmc.Service) (route, e
 	if !service.UsesTLS() {
 		return route{}, fmt.Errorf("the member's BMC address does not use TLS; to send its password anyway, use --bmc-url %s (cannot use the installation: %w)", service, failure)
 	}
-	named := f.direct(service)
+	named := f.trusting(service, f.knownCertificate(key.certificate))
 	unlikely := bmc.IsInCluster(service.Hostname()) && !f.cluster.InPod
 	if unlikely || f.server != nil && named.probe(ctx) != nil { // the command is about to fail
 		f.report("cannot use the installation: " + failure.Error())
@@ -146,15 +148,20 @@ func (f *Finder) hasTrustFlag() bool {
 
 // direct trusts what the flags say, or else the system's CAs and the installation's certificate.
 func (f *Finder) direct(service bmc.Service) route {
+	return f.trusting(service, f.knownCertificate(""))
+}
+
+// trusting is [Finder.direct] with another certificate, which may be nil.
+func (f *Finder) trusting(service bmc.Service, certificate *x509.Certificate) route {
 	r := f.newRoute(service)
-	if f.hasTrustFlag() || f.server == nil || f.server.certificate == nil {
+	if f.hasTrustFlag() || certificate == nil {
 		return r
 	}
 	roots, err := x509.SystemCertPool()
 	if err != nil {
 		roots = x509.NewCertPool()
 	}
-	roots.AddCert(f.server.certificate)
+	roots.AddCert(certificate)
 	r.transport.TLS.RootCAs = roots
 	return r
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/x509"
-	"encoding/pem"
 	"errors"
 	"fmt"
 	"slices"
@@ -102,12 +101,7 @@ func (s *server) readCertificate(ctx context.Context) *x509.Certificate {
 		data, _ := s.ReadStore(ctx, install.Secret(install.TLSSecret))
 		chain = data[corev1.TLSCertKey]
 	}
-	for block, more := pem.Decode(chain); block != nil; block, more = pem.Decode(more) {
-		if certificate, err := x509.ParseCertificate(block.Bytes); err == nil {
-			return certificate
-		}
-	}
-	return nil
+	return bmc.FirstCertificate(chain)
 }
 
 func (s *server) usesTLS() bool { return s.config == nil || s.config.Server.TLS.Enabled }

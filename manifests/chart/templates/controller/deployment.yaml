@@ -1,5 +1,6 @@
 {{- if .Values.controller.enabled }}
 {{- $proxy := and .Values.proxy.controller (include "kubevirt-redfish.hasProxy" .) }}
+{{- $hasTLS := eq (include "kubevirt-redfish.scheme" .) "https" }}
 # Both replicas serve the eviction guard. The leader also runs the controllers.
 apiVersion: apps/v1
 kind: Deployment
@@ -62,6 +63,17 @@ spec:
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
             - {name: trusted-ca, mountPath: /app/trusted-ca, readOnly: true}
+            {{- if $hasTLS }}
+            - {name: bmc-certificate, mountPath: /app/bmc-certificate, readOnly: true}
+            {{- end }}
       volumes:
         {{- include "kubevirt-redfish.trustedCAVolume" . | nindent 8 }}
+        {{- if $hasTLS }}
+        # The server's certificate without its key, for the status of control planes. The server may have yet to generate it.
+        - name: bmc-certificate
+          secret:
+            secretName: {{ include "kubevirt-redfish.tlsSecret" . | default "kubevirt-redfish-tls" | toYaml }}
+            items: [{key: tls.crt, path: tls.crt}]
+            optional: true
+        {{- end }}
 {{- end }}
