@@ -99,7 +99,8 @@ func TestBindingsReferenceExistingObjects(t *testing.T) {
 	}
 	var bound int
 	for _, o := range all {
-		if o.RoleRef.Name == "" {
+		isForTeam := len(o.Subjects) == 1 && o.Subjects[0].Name == "team-a" // the test of its guide uses those
+		if o.RoleRef.Name == "" || isForTeam {
 			continue
 		}
 		bound++

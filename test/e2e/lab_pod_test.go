@@ -44,6 +44,8 @@ type localPod struct {
 	container *corev1.Container
 	// program replaces the one that is built from this source tree.
 	program harness.Program
+	// root is the container's root directory, once it has started.
+	root string
 }
 
 // newLocalPod waits for a Deployment's rollout and returns one of its pods, which does not run yet.
@@ -118,14 +120,21 @@ func (p *localPod) writeRoot(t *testing.T) string {
 	binary := cmp.Or(p.program, harness.Product(t))
 	harness.Host().Run(t, "install", "-D", string(binary), filepath.Join(root, entryPoint))
 	harness.Host().Run(t, "install", "-D", "/etc/hosts", filepath.Join(root, "etc/hosts"))
+	p.root = root
+	p.writeVolumes(t)
+	return root
+}
+
+// writeVolumes does what the kubelet does when a mounted Secret or ConfigMap has changed.
+func (p *localPod) writeVolumes(t *testing.T) {
+	t.Helper()
 	for _, mount := range p.container.VolumeMounts {
 		require.Empty(t, mount.SubPath)
 		i := slices.IndexFunc(p.Pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
 		files, err := p.VolumeFiles(t.Context(), &p.Pod.Spec.Volumes[i])
 		require.NoError(t, err)
-		require.NoError(t, files.Write(filepath.Join(root, mount.MountPath)))
+		require.NoError(t, files.Write(filepath.Join(p.root, mount.MountPath)))
 	}
-	return root
 }
 
 // behind returns the address to which a Service in the pod's namespace forwards its first port.
