@@ -23,6 +23,9 @@ type VirtualizedControlPlaneStatus struct {
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
 	// StartingSince is when the stopped control plane was powered on. It is set while Available has the reason Starting.
 	StartingSince *metav1.Time `json:"startingSince,omitempty"`
+	// BMCCertificate is the server's current TLS certificate in PEM, with which clients can verify the members' BMCs. It is
+	// absent if the controller has not been given the certificate.
+	BMCCertificate string `json:"bmcCertificate,omitempty"`
 	// Members has the state of each member.
 	// +listType=map
 	// +listMapKey=name

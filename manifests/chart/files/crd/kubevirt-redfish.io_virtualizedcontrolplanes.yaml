@@ -85,7 +85,7 @@ spec:
             properties:
               acceptedRules:
                 description: |-
-                  AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that the Compliant condition ignores.
+                  AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that lint and the Compliant condition ignore.
                   With etcd-health, drains and rollouts go on although the target cluster is not connected, and can then end etcd's quorum.
                 items:
                   enum:
@@ -1596,6 +1596,11 @@ spec:
                 description: BlockedSince is when health.startTimeout started for
                   a change that cannot go on. After that time, Stalled is true.
                 format: date-time
+                type: string
+              bmcCertificate:
+                description: |-
+                  BMCCertificate is the server's current TLS certificate in PEM, with which clients can verify the members' BMCs. It is
+                  absent if the controller has not been given the certificate.
                 type: string
               conditions:
                 description: |-
