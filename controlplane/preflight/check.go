@@ -6,7 +6,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-const checkHosts Check = "hosts"
+// CheckHosts says whether the members fit on the nodes.
+const CheckHosts Check = "hosts"
 
 // checks need only [Facts]. Each runs only if its kinds could be read, and returns nothing if it does not apply to the
 // spec.
@@ -20,7 +21,7 @@ var checks = []struct {
 	{"kubevirt", (*Facts).checkKubeVirt, []kind{kindKubeVirts}},
 	{"cdi", (*Facts).checkCDI, []kind{kindCDIs, kindCDIConfigs}},
 	{"harvester", (*Facts).checkHarvester, []kind{kindClasses, kindVMs}},
-	{checkHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
+	{CheckHosts, (*Facts).checkNodes, []kind{kindNodes, kindAllPods, kindKubeVirts, kindClasses}},
 	{"storage", (*Facts).checkStorage, []kind{kindClasses, kindProfiles, kindPVCs}},
 	{"storage-topology", (*Facts).checkTopology, []kind{kindClasses, kindProfiles, kindPVCs, kindPVs, kindNodes, kindKubeVirts}},
 	{"persistent-efi", (*Facts).checkEFI, []kind{kindKubeVirts, kindClasses}},

@@ -185,7 +185,7 @@ func (r Report) condition(generation int64) metav1.Condition {
 	for _, result := range r.With(Failed, Warning, NotChecked, Passed) {
 		if result.Status != Passed {
 			lines = append(lines, fmt.Sprintf("%s (%s): %s Fix: %s.", result.Check, result.Status, result.Reason, result.fixForTenants()))
-		} else if result.Check == checkHosts {
+		} else if result.Check == CheckHosts {
 			lines = append(lines, result.Reason)
 		}
 	}

@@ -47,7 +47,7 @@ func TestControlPlanesAreCheckedTogether(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cluster := clusterWith(t, c.nodes)
 			plane := planeOf(t, cluster)
-			require.Regexp(t, c.want, worstOf(checkTogether(t, cluster, plane, neighbourOf(plane, c.memory)), checkHosts))
+			require.Regexp(t, c.want, worstOf(checkTogether(t, cluster, plane, neighbourOf(plane, c.memory)), CheckHosts))
 		})
 	}
 }
@@ -64,10 +64,10 @@ func TestMembersOfOtherControlPlanesThatAreOffCountForAWarning(t *testing.T) {
 				require.NoError(t, err)
 				require.NoError(t, c.Create(t.Context(), vm))
 			}
-			require.Regexp(t, "^Warning .*stay off.*memory.*foreign/foreign", worstOf(checkTogether(t, c, plane), checkHosts))
+			require.Regexp(t, "^Warning .*stay off.*memory.*foreign/foreign", worstOf(checkTogether(t, c, plane), CheckHosts))
 
 			t.Log("a spec that is checked takes the place of the stored one")
-			require.Regexp(t, "^Passed", worstOf(checkTogether(t, c, plane, neighbourOf(plane, "8Gi")), checkHosts))
+			require.Regexp(t, "^Passed", worstOf(checkTogether(t, c, plane, neighbourOf(plane, "8Gi")), CheckHosts))
 		})
 	}
 }
@@ -76,7 +76,7 @@ func TestMemberDoesNotFitWhereItsLocalDiskIs(t *testing.T) {
 	const onA = `{status: {phase: Bound}, spec: {claimRef: {namespace: site, name: prod-0-root},
   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: host, operator: In, values: [a]}]}]}}}}`
 	report := reportOf(t, clusterWith(t, objects{"PersistentVolume /local": onA, "Pod foreign/foreign": pod("", "Running")}))
-	require.Regexp(t, "^Failed .*their disks", worstOf(report, checkHosts))
+	require.Regexp(t, "^Failed .*their disks", worstOf(report, CheckHosts))
 }
 
 func TestControlPlanesThatAreCheckedTogetherShareAQuotaAndAddresses(t *testing.T) {

@@ -11,9 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// checkCapacity needs the pods of all namespaces, which a team may not list.
-const checkCapacity preflight.Check = "hosts"
-
 // writeText ends with the problems, the worst of them last, and a count, because that is what stays on the screen.
 func writeText(w io.Writer, report preflight.Report, isStrict bool) error {
 	if err := report.With(preflight.Passed, preflight.NotChecked, preflight.Warning, preflight.Failed).WriteText(w); err != nil {
@@ -54,9 +51,9 @@ func describeUnchecked(report preflight.Report) string {
 		return ""
 	}
 	lines := "These checks were not made: " + strings.Join(text.Strings(checks), ", ") + ".\n"
-	if slices.Contains(checks, checkCapacity) {
+	if slices.Contains(checks, preflight.CheckHosts) { // it needs the pods of all namespaces, which a team may not list
 		lines += "Whether the members fit is unknown. After you apply the control plane, read its conditions " +
-			v1alpha1.PreflightPassed + ", " + v1alpha1.Placed + " and FailoverReady.\n"
+			v1alpha1.PreflightPassed + ", " + v1alpha1.Placed + " and " + v1alpha1.FailoverReady + ".\n"
 	}
 	return lines
 }
