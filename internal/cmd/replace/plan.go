@@ -60,9 +60,12 @@ func (r *replacement) checkAndConfirm(ctx context.Context, s *state, want *kubev
 	if risk := s.risk(r.LeftEtcd); risk != "" {
 		return errors.New(risk)
 	}
-	if r.areLeasesHidden && s.group.Target != nil {
+	if err := r.checkControllerCanAnswer(s); err != nil {
+		return err
+	}
+	if r.needsControllerProof(s) {
 		r.noteUnchecked("It was not checked that the controller is running: permission to list Leases is denied. " +
-			"The health of the other members' etcd is what it has last recorded.")
+			"Nothing is deleted until the controller has answered.")
 	}
 	if err := r.checkBoot(ctx, s); err != nil {
 		return err

@@ -53,7 +53,8 @@ type replacement struct {
 	// abandonedVM identifies the unfinished replacement whose record this one overwrites. It is empty if there is none.
 	abandonedVM types.UID
 	// areLeasesHidden is true if the user may not read the Lease that says how old the target cluster's verdicts are.
-	areLeasesHidden bool
+	// hasControllerAnswered then stands in for it.
+	areLeasesHidden, hasControllerAnswered bool
 	// notes follow the warning. isUnchecked is true if one is about a check that could not be made.
 	notes       []string
 	isUnchecked bool

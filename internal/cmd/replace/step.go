@@ -65,6 +65,10 @@ func (r *replacement) deleteOld(ctx context.Context, s *state) error {
 	if err := s.checkPossible(); err != nil {
 		return err
 	}
+	if r.awaitsController(s) {
+		r.report("waiting for the controller to answer, which shows that the other members' health is current")
+		return r.checkControllerCanAnswer(s)
+	}
 	switch risk := s.risk(r.LeftEtcd); {
 	case risk != "":
 		r.report("waiting: " + risk)

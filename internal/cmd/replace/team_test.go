@@ -9,11 +9,14 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // denyLeases hides from the command how old the target cluster's verdicts are.
@@ -56,5 +59,21 @@ func TestATeamIsToldThatTheAgeOfVerdictsWasNotChecked(t *testing.T) {
 		o.DryRun = true
 		require.NoError(t, c.run(o))
 		require.Contains(t, c.out.String(), "It was not checked that the controller is running")
+	})
+}
+
+func TestATeamDeletesNothingUntilTheControllerHasAnswered(t *testing.T) {
+	inCluster(t, connectedWith(v1alpha1.MemberHealthy), func(t *testing.T, c *cluster) {
+		c.denyLeases()
+		require.ErrorContains(t, c.run(c.options()), "--timeout exceeded")
+		require.Contains(t, c.out.String(), "waiting for the controller to answer")
+		require.NotRegexp(t, "stopping|deleting", c.out.String())
+
+		vm := &kubevirtv1.VirtualMachine{}
+		require.NoError(t, c.Get(t.Context(), c.options().Member, vm))
+		answer := record.MemberReport{VM: string(vm.UID), ControlPlane: "prod", Members: []string{vm.Name}, Phase: record.MemberOff, Replacing: true}
+		require.NoError(t, hosting.Annotate(t.Context(), c, vm, map[string]string{record.MemberAnnotation: answer.String()}))
+		_ = c.run(c.options()) // which then waits for the new member
+		require.Contains(t, c.out.String(), "deleting the disks")
 	})
 }
