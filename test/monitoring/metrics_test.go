@@ -82,12 +82,11 @@ kubevirt_vmi_storage_flush_times_seconds_total{name="a",drive="a",kubernetes_vmi
 // blockedScrape has reasons that only a running member can have.
 const blockedScrape = `
 kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberRestarting + `"} 1
-kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberInstalling + `"} 1
-kubevirt_redfish_control_plane_failover_ready{reason="` + v1alpha1.ReasonRoomUsedUp + `"} 0`
+kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberInstalling + `"} 1`
 
 func TestRulesAndDashboardUseOnlyExportedMetrics(t *testing.T) {
 	controller := startController(t)
-	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrape(t, controller, "kubevirt_redfish_control_plane_failover_ready")}
+	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrape(t, controller, "kubevirt_redfish_control_planes")}
 	for component, text := range scrapes {
 		metrics := parseScrape(text + kubeVirtScrape + blockedScrape)
 		for _, r := range readRules(t, component) {

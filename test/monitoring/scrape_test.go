@@ -65,7 +65,10 @@ func customResources() (v1alpha1.VirtualizedControlPlaneList, v1alpha1.HostMaint
 	planes := v1alpha1.VirtualizedControlPlaneList{Items: []v1alpha1.VirtualizedControlPlane{{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "prod"}, Spec: v1alpha1.VirtualizedControlPlaneSpec{Replicas: 3},
 		// Only an installed control plane has all the metrics.
-		Status: v1alpha1.VirtualizedControlPlaneStatus{Members: []v1alpha1.MemberStatus{{Name: "prod-0", Installed: true}, {Name: "prod-1", Installed: true}}},
+		Status: v1alpha1.VirtualizedControlPlaneStatus{
+			Members:    []v1alpha1.MemberStatus{{Name: "prod-0", Installed: true}, {Name: "prod-1", Installed: true}},
+			Conditions: []metav1.Condition{{Type: v1alpha1.Stalled}, {Type: v1alpha1.FailoverReady, Reason: v1alpha1.ReasonRoomUsedUp}},
+		},
 	}}}
 	var maintenances v1alpha1.HostMaintenanceList
 	for step, phase := range map[v1alpha1.HostStep]v1alpha1.MaintenancePhase{

@@ -78,10 +78,11 @@ func TestEjectCancelsAPendingBoot(t *testing.T) {
 	require.NotContains(t, s.run(t, "list -n default"), "BootPending")
 }
 
+// It is not parallel, because other tests would get the lower timeout too.
 func TestEjectFailsIfTheServerKeepsAPendingBoot(t *testing.T) {
 	defer func(timeout time.Duration) { cancellationTimeout = timeout }(cancellationTimeout)
 	cancellationTimeout = 100 * time.Millisecond
-	s := newTestEnv(t, respondIf(http.StatusNoContent, func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, ".EjectMedia") }))
+	s := newTestEnvOn(t, "", respondIf(http.StatusNoContent, func(r *http.Request) bool { return strings.HasSuffix(r.URL.Path, ".EjectMedia") }))
 	s.beginSlowBoot(t)
 	require.Contains(t, s.run(t, "eject vm/prod-0"), "failed: the boot from an ISO is still pending")
 }
