@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -54,22 +53,6 @@ func (e *env) hardware(name string) string {
 	return text
 }
 
-// finishExpansions answers for the storage until the control plane is up to date. The sizes that adopt writes are rounded up,
-// so the controller expands the boot disks.
-func (p plane) finishExpansions() {
-	p.Helper()
-	p.eventually("the disks have grown", func() bool {
-		for _, name := range masters {
-			claim := p.claim(name + "-os")
-			if request := claim.Spec.Resources.Requests.Storage(); claim.Status.Capacity.Storage().Cmp(*request) < 0 {
-				p.patchClaimStatus(claim.Name, "capacity: {storage: '"+request.String()+"'}")
-			}
-		}
-		progressing := meta.FindStatusCondition(p.object().Status.Conditions, v1alpha1.Progressing)
-		return progressing != nil && progressing.Reason == v1alpha1.ReasonUpToDate
-	})
-}
-
 func (e *env) claimUIDs(name string) []types.UID {
 	return []types.UID{get[corev1.PersistentVolumeClaim](e, name+"-os").UID, get[corev1.PersistentVolumeClaim](e, name+"-wal").UID}
 }
@@ -110,7 +93,7 @@ func TestControlPlaneNamedLikeUnmanagedVMsCreatesNothingUntilTheyConsent(t *test
 	require.Empty(t, e.vm("master-0").OwnerReferences)
 	e.run(0, adopt...)
 	p.waitHealthy()
-	p.finishExpansions()
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	require.Equal(t, []string{"hand"}, e.pdbNames())
 	require.Equal(t, before, e.instancesOfMasters())
 	p.waitCondition(v1alpha1.Drainable, "False", "TargetClusterNotConnected")
@@ -134,7 +117,7 @@ func TestAdoptedMembersKeepTheirIdentityAndDisks(t *testing.T) {
 	p.waitHealthy()
 	p.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 	p.waitCondition(v1alpha1.Installing, "False", "Installed")
-	p.finishExpansions()
+	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")
 	e.run(0, append([]string{"adopt", "cp", "-n", e.namespace}, masters...)...)
 	harness.Consistently(e, 2*time.Second, func() bool { return e.vm("master-0").Spec.Template.Spec.ReadinessProbe == nil }, "the template waits for a restart")
 	require.Equal(t, before, e.instancesOfMasters())

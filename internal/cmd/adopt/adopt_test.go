@@ -171,7 +171,7 @@ func TestSpecFollowsTheVMs(t *testing.T) {
 	}
 	plane := s.manifest(t)
 	spec := plane.Spec
-	require.Equal(t, "8 20Gi UEFI 94Gi Preferred infra 3m target false true", fmt.Sprint(spec.CPU, " ", spec.Memory, " ", spec.Firmware, " ", spec.RootDisk.Size, " ",
+	require.Equal(t, "8 20Gi UEFI 100G Preferred infra 3m target false true", fmt.Sprint(spec.CPU, " ", spec.Memory, " ", spec.Firmware, " ", spec.RootDisk.Size, " ",
 		spec.Placement.AntiAffinity, " ", spec.Placement.Tolerations[0].Key, " ", spec.Health.Stabilization, " ", spec.Health.Target.SecretName, " ",
 		spec.BMC.Labels[exposed], " ", spec.Readiness.Disabled))
 

@@ -94,7 +94,7 @@ func hardwareOf(vm *vmiSpec) v1alpha1.VirtualizedControlPlaneSpec {
 		Hugepages: ptr.Deref(memory.Hugepages, kubevirtv1.Hugepages{}).PageSize, Architecture: cmp.Or(vm.Architecture, "amd64"),
 		Firmware: v1alpha1.FirmwareBIOS, Networks: networksOf(vm),
 	}
-	spec.Memory = sizeOf(vmsize.Memory(&vm.Domain), 1<<20)
+	spec.Memory = sizeOf(vmsize.Memory(&vm.Domain), mebibyte)
 	if mode := vmpolicy.BootMode(vm); mode == vmpolicy.FirmwareUEFI || mode == vmpolicy.FirmwareSecureBoot {
 		spec.Firmware = v1alpha1.Firmware(mode)
 	}
@@ -192,7 +192,7 @@ func (s *state) describeVolumes(m *member) (all []v1alpha1.MemberVolume) {
 	for _, name := range vmpolicy.DiskClaims(m.vm) {
 		claim := find(s.claims.Items, name).Spec
 		disk := v1alpha1.Disk{
-			Size: sizeOf(claim.Resources.Requests.Storage().Value(), 1<<30), StorageClassName: ptr.Deref(claim.StorageClassName, ""), VolumeMode: ptr.Deref(claim.VolumeMode, ""),
+			Size: diskSize(&claim, find(s.dataVolumes.Items, name)), StorageClassName: ptr.Deref(claim.StorageClassName, ""), VolumeMode: ptr.Deref(claim.VolumeMode, ""),
 		}
 		if len(claim.AccessModes) == 1 {
 			disk.AccessMode = claim.AccessModes[0]
