@@ -66,9 +66,10 @@ func LauncherOfVM(vm *kubevirtv1.VirtualMachine, config *kubevirtv1.KubeVirtConf
 	return Launcher{member: metav1.ObjectMeta{Namespace: vm.Namespace, Name: vm.Name, Labels: podLabels}, spec: &vm.Spec.Template.Spec, kubeVirt: config}
 }
 
-// Running returns the launcher of the same member's VMI.
-func (l Launcher) Running(vmi *kubevirtv1.VirtualMachineInstance) Launcher {
-	return Launcher{Quotas: l.Quotas, member: l.member, spec: &vmi.Spec, kubeVirt: l.kubeVirt}
+// WithSpec returns the launcher of the same member with another spec, such as that of its VMI.
+func (l Launcher) WithSpec(spec *kubevirtv1.VirtualMachineInstanceSpec) Launcher {
+	l.spec = spec
+	return l
 }
 
 // Pod returns the pod.

@@ -81,9 +81,13 @@ func (p *Pod) Copies(free quota.Amounts) int64 {
 	return copies
 }
 
-// AsksMoreThan reports whether p might not fit into the room that old, its predecessor, leaves on node.
-func (p *Pod) AsksMoreThan(old *Pod, node *corev1.Node) bool {
-	return p.Requests.Shortfalls(old.Requests) != nil || !slices.Equal(p.separations, old.separations) || p.Rejection(node) != ""
+// AsksMoreThan reports whether p might not fit on one of the nodes where old, its predecessor, does.
+func (p *Pod) AsksMoreThan(old *Pod, nodes []*corev1.Node) bool {
+	isLost := func(node *corev1.Node) bool {
+		failsLabels := p.labelMismatch(node) != "" && old.labelMismatch(node) == ""
+		return failsLabels || p.untoleratedTaint(node) != "" && old.untoleratedTaint(node) == ""
+	}
+	return p.Requests.Shortfalls(old.Requests) != nil || !slices.Equal(p.separations, old.separations) || slices.ContainsFunc(nodes, isLost)
 }
 
 // Rejection returns why a node does not take the pod, however much room it has, or "". The text follows the node's name.

@@ -33,29 +33,31 @@ func (f *Facts) Hosts() ([]string, []corev1.Toleration) {
 
 const fixRoom = "add a node, free up resources, or change spec.cpu, spec.memory or spec.placement"
 
-// checkNodes asks about other control planes only if this one fits by itself.
+// checkNodes asks about other control planes only if this one fits by itself. Their problem then takes the place of its result.
 func (f *Facts) checkNodes() Report {
-	alone := f.checkNodesAlone()
-	if alone.Status == Failed {
-		return Report{alone}
+	alone, summary := f.checkNodesAlone()
+	result := alone
+	if alone.Status != Failed {
+		result = cmp.Or(f.checkSharedRoom(), alone)
 	}
-	return append(Report{alone}, f.checkSharedRoom()...)
+	result.Reason += " " + summary
+	return Report{result}
 }
 
-func (f *Facts) checkNodesAlone() Result {
+func (f *Facts) checkNodesAlone() (_ Result, summary string) {
 	hosts, need, placement := f.hosts(), f.launcher().Resources().Requests, f.plane.Spec.Placement
 	have, want := len(hosts.domains), len(f.members)
-	summary := fmt.Sprintf("Including overhead, a member requests %s CPU and %s of memory: %s.",
+	summary = fmt.Sprintf("Including overhead, a member requests %s CPU and %s of memory: %s.",
 		need.Format(cpu), need.Format(memory), cmp.Or(joinTruncated(append(hosts.headroom, hosts.rejections...)), "no nodes found"))
 	switch {
 	case have > want:
-		return Passed.Because("%d domains of %s have room for a member. %s", have, placement.TopologyKey, summary)
+		return Passed.Because("%d domains of %s have room for a member.", have, placement.TopologyKey), summary
 	case have == want:
-		return Warning.Because("There is no spare node for a member to move to during a drain or an outage. %s", summary).WithFix(fixRoom)
+		return Warning.Because("There is no spare node for a member to move to during a drain or an outage.").WithFix(fixRoom), summary
 	case placement.AntiAffinity == v1alpha1.AntiAffinityPreferred && hosts.slots >= int64(want):
-		return Warning.Because("%d members share %d domains of %s, so one failure can take down several. %s", want, have, placement.TopologyKey, summary).WithFix(fixRoom)
+		return Warning.Because("%d members share %d domains of %s, so one failure can take down several.", want, have, placement.TopologyKey).WithFix(fixRoom), summary
 	default:
-		return Failed.Because("Only %d of %d members fit in separate domains of %s. %s", have, want, placement.TopologyKey, summary).WithFix(fixRoom)
+		return Failed.Because("Only %d of %d members fit in separate domains of %s.", have, want, placement.TopologyKey).WithFix(fixRoom), summary
 	}
 }
 

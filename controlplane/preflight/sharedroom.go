@@ -12,37 +12,41 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// checkSharedRoom returns nothing if the members start in any order, also beside those of other control planes.
-func (f *Facts) checkSharedRoom() Report {
+// checkSharedRoom returns the zero Result if the members start in any order, also beside those of other control planes.
+func (f *Facts) checkSharedRoom() Result {
 	room, own := f.cluster.capacity, f.startingPods()
 	if len(own) == 0 {
-		return nil
+		return Result{}
 	}
 	if room.Start(own...).IsImpossible() {
-		return Report{Failed.Because("The members do not fit on the nodes that their disks and spec.placement allow.").WithFix(fixRoom)}
+		return Failed.Because("The members do not fit on the nodes that their disks and spec.placement allow.").WithFix(fixRoom)
 	}
 	var together []*capacity.Pod
 	for _, other := range f.together {
-		together = append(together, other.startingPods()...)
+		// One that does not even fit by itself fails its own check, and no change of this one would help it.
+		if pods := other.startingPods(); !room.Start(pods...).IsImpossible() {
+			together = append(together, pods...)
+		}
 	}
 	if len(together) > 0 && room.Start(slices.Concat(own, together)...).IsImpossible() {
-		return Report{Failed.Because("The control planes that are checked together do not all fit.").WithFix(fixRoom).withDetail(planesOf(together))}
+		return Failed.Because("The members fit by themselves, but not together with those of the other control planes that are checked.").
+			WithFix(fixRoom).withDetail(planesOf(together))
 	}
 	if short := room.Admit(own, together); short.Exists() {
-		return Report{Warning.Because("The members may fit only in some orders of starting: if one comes at the wrong moment, %s.", short).
-			WithFix(fixRoom).withDetail(planesOf(together))}
+		return Warning.Because("The members may fit only in some orders of starting, because they compete for %s.", short.Lacking()).
+			WithFix(fixRoom).withDetail(planesOf(together))
+	}
+	if unread := f.reportUnread(kindAllVMs, kindPlanes); unread != nil {
+		return unread[0]
 	}
 	off := f.podsOfMembersThatAreOff()
-	if unread := f.reportUnread(kindAllVMs, kindPlanes); unread != nil || len(off) == 0 {
-		return unread
-	}
 	if short := room.Admit(own, slices.Concat(together, off)); short.Exists() {
 		result := Warning.Because("The members are certain to fit only while members of other control planes stay off, because they compete for %s.", short.Lacking()).
 			WithFix(fixRoom).withDetail(planesOf(off))
 		result.isProvisional = true
-		return Report{result}
+		return result
 	}
-	return nil
+	return Result{}
 }
 
 // startingPods leaves out the members that run as the spec says, because they stay where they are.
@@ -94,7 +98,7 @@ func (c *cluster) addMember(vm *kubevirtv1.VirtualMachine) {
 func planesOf(pods []*capacity.Pod) string {
 	var names []string
 	for _, p := range pods {
-		names = append(names, "control plane "+p.Plane.String())
+		names = append(names, "members of "+p.Plane.String())
 	}
 	return joinTruncated(slices.Compact(names))
 }

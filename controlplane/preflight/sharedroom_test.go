@@ -41,7 +41,8 @@ func TestControlPlanesAreCheckedTogether(t *testing.T) {
 		want   string
 	}{
 		"they share nodes":            {nil, "8Gi", "^Passed"},
-		"six members for four nodes":  {nil, "16Gi", "^Failed .*do not all fit.*foreign/foreign"},
+		"six members for four nodes":  {nil, "16Gi", "^Failed .*not together.*16.35Gi.*foreign/foreign"},
+		"the other fits nowhere":      {nil, "200Gi", "^Passed"},
 		"each needs both large nodes": {objects{"Node /a": large, "Node /b": large}, "16Gi", "^Warning .*only in some orders.*memory"},
 	} {
 		t.Run(name, func(t *testing.T) {

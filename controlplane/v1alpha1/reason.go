@@ -284,8 +284,8 @@ const (
 	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. The
 	// message has the command that confirms.
 	ReasonConfirmationRequired = "ConfirmationRequired"
-	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a running member might find no
-	// node with its new size or placement. It goes on when there is room. The message says what is short, and has the command
+	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a member might find no
+	// node with its new size or placement, or would exceed a quota. It goes on when there is room. The message says what is short, and has the command
 	// that confirms the restart anyway.
 	ReasonInsufficientCapacity = "InsufficientCapacity"
 	// ReasonAddressesLost, with status True, means that the rollout has stopped, because a member looks healthy but has

@@ -30,8 +30,8 @@ type VirtualizedControlPlaneStatus struct {
 	// +listType=map
 	// +listMapKey=name
 	Members []MemberStatus `json:"members,omitempty"`
-	// Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, Installing, Available, Degraded,
-	// Drainable, Progressing, Compliant and EtcdVerified.
+	// Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, FailoverReady, Installing, Available,
+	// Degraded, Drainable, Progressing, Compliant and EtcdVerified.
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`

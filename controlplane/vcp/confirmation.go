@@ -149,7 +149,7 @@ func (s *scope) hold(reason, problem, token string, details []string) step {
 	if !s.Plane.Spec.Paused {
 		problem += fmt.Sprintf(", or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
 	}
-	return step{reason: reason, message: problem + "\n" + strings.Join(details, "\n")}
+	return step{reason: reason, message: strings.Join(append([]string{problem}, details...), "\n")}
 }
 
 // specToken identifies the desired templates. It includes the generation, so that a confirmation left in the annotation

@@ -158,7 +158,7 @@ func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.S
 		return failoverUnknown(v1alpha1.ReasonNoMemberRunning, "no member is on a node")
 	}
 	if worst == capacity.Fits {
-		return condTrue(v1alpha1.FailoverReady, v1alpha1.ReasonRoomAvailable, "could start on another node: "+strings.Join(running, ", "))
+		return condTrue(v1alpha1.FailoverReady, v1alpha1.ReasonRoomAvailable, "each of these members could start on another node: "+strings.Join(running, ", "))
 	}
 	return condFalse(v1alpha1.FailoverReady, failoverReason(worst, hasCordonedNode), strings.Join(stranded.Lines(), "; "))
 }

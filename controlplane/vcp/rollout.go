@@ -216,10 +216,11 @@ func (r *rollout) updateStep(c candidate) step {
 	return s
 }
 
-// stoppedForNewTemplate returns the running member that the step takes down, or prepares to, for a new template, or nil.
-func (r *rollout) stoppedForNewTemplate(s step) *candidate {
+// needsRoomCheck returns the member if the step brings it closer to a start with a new template, or else nil. A member that is
+// down gets that template at its next start, so it counts too, unless it has never worked.
+func (r *rollout) needsRoomCheck(s step) *candidate {
 	i := slices.IndexFunc(r.members, func(c candidate) bool { return c.Member == s.member })
-	if i < 0 || !s.member.MayVote() || s.member.Instance == "" {
+	if i < 0 || !s.member.MayVote() && !s.member.Installed {
 		return nil
 	}
 	if c := &r.members[i]; s.verb == update || s.verb == evict && c.oldVMI {

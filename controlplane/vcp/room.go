@@ -4,29 +4,26 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"reflect"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
-// nextStep returns the next step of the rollout that takes no member down for a new pod that might find no node.
+// nextStep returns the next step of the rollout that gives no member a template with which it might not start.
 func (s *scope) nextStep(ctx context.Context) (step, error) {
 	for {
 		next := s.rollout.next()
-		c := s.rollout.stoppedForNewTemplate(next)
+		c := s.rollout.needsRoomCheck(next)
 		if c == nil || s.Plane.Annotations[markers.Confirm] == s.roomToken() {
 			return next, nil
 		}
@@ -37,8 +34,7 @@ func (s *scope) nextStep(ctx context.Context) (step, error) {
 		if lack == "" {
 			return next, nil
 		}
-		c.roomHold = s.hold(v1alpha1.ReasonInsufficientCapacity, c.Name+" keeps running, because with the new spec "+lack,
-			s.roomToken(), []string{"The rollout goes on by itself once there is room."})
+		c.roomHold = s.hold(v1alpha1.ReasonInsufficientCapacity, c.Name+" is left as it is, because it might not start with the new spec: "+lack, s.roomToken(), nil)
 	}
 }
 
@@ -63,13 +59,21 @@ func (s *scope) checkRoom(ctx context.Context, m *quorum.Member) (string, error)
 	if lack, err := s.checkQuotas(ctx, m, config); lack != "" || err != nil {
 		return lack, err
 	}
-	if node := s.Hosts[m.Host]; node != nil && !r.next.AsksMoreThan(r.running, node) {
+	nodes := slices.Collect(maps.Values(s.Hosts))
+	own := s.Hosts[m.Host]
+	if m.MayVote() && own != nil {
+		nodes = []*corev1.Node{own}
+	}
+	if !r.next.AsksMoreThan(r.present, nodes) {
 		return "", nil
 	}
 	if err := s.setPriorityClass(ctx, r.next); err != nil {
 		return "", err
 	}
 	short, err := s.admit(ctx, r, config)
+	if short.Cause == capacity.NoNode && own != nil && r.next.Rejection(own) != "" {
+		return "its node " + r.next.Rejection(own) + ", and " + describeShortage(short), err
+	}
 	return describeShortage(short), err
 }
 
@@ -102,7 +106,7 @@ func describeShortage(short capacity.Shortage) string {
 func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration) (string, error) {
 	launcher := capacity.LauncherOfVM(s.desired[m.Name], config)
 	growth := func() quota.Amounts {
-		return launcher.Resources().Usage().Plus(-1, launcher.Running(m.VMI).Resources().Usage())
+		return launcher.Resources().Usage().Plus(-1, presentLauncher(m, config, launcher.Quotas).Resources().Usage())
 	}
 	if growth().Shortfalls(nil) == nil {
 		return "", nil
@@ -112,68 +116,18 @@ func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubev
 		return "", fmt.Errorf("failed to list ResourceQuotas: %w", err)
 	}
 	launcher.Quotas = quotas.Items
+	needed := growth()
+	for _, other := range s.group.Members {
+		if isStopped(other) { // the quotas do not count it yet
+			needed = needed.Plus(1, presentLauncher(other, config, quotas.Items).Resources().Usage())
+		}
+	}
 	for i := range quotas.Items {
 		q := &quotas.Items[i]
-		if lacks := quota.Lacks(q, growth(), nil); lacks != nil && !quota.IsScoped(q) {
+		if lacks := quota.Lacks(q, needed, nil); lacks != nil && !quota.IsScoped(q) {
 			s.requeueIn(roomRecheck)
 			return "ResourceQuota " + q.Name + " lacks " + strings.Join(lacks, ", ") + "; raise the quota or correct the spec", nil
 		}
 	}
 	return "", nil
-}
-
-// restart has the estimates of a member's pods before and after. running is nil if it has no VMI.
-type restart struct{ running, next *capacity.Pod }
-
-// newRestart takes the VM with the template that the member gets.
-func newRestart(m *quorum.Member, vm *kubevirtv1.VirtualMachine, config *kubevirtv1.KubeVirtConfiguration) restart {
-	launcher := capacity.LauncherOfVM(vm, config)
-	r := restart{next: launcher.Pod()}
-	r.next.Claims = capacity.NextClaims(m.VM, m.VMI)
-	if m.VMI != nil {
-		r.running = launcher.Running(m.VMI).Pod()
-	}
-	return r
-}
-
-// restartOf reads the NetworkAttachmentDefinitions only if the networks change.
-func (s *scope) restartOf(ctx context.Context, m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration) (restart, error) {
-	r := newRestart(m, s.desired[m.Name], config)
-	before, after := m.VMI.Spec.Networks, s.desired[m.Name].Spec.Template.Spec.Networks
-	if reflect.DeepEqual(before, after) {
-		return r, nil
-	}
-	if err := s.addNetworkDevices(ctx, r.running, before); err != nil {
-		return r, err
-	}
-	return r, s.addNetworkDevices(ctx, r.next, after)
-}
-
-func (s *scope) addNetworkDevices(ctx context.Context, pod *capacity.Pod, networks []kubevirtv1.Network) error {
-	for _, network := range networks {
-		if network.Multus == nil {
-			continue
-		}
-		a, err := hosting.ReadAttachment(ctx, s.Live, s.Namespace, network.Multus.NetworkName)
-		isUnknown := apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err)
-		if err != nil && !isUnknown {
-			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", a.Key, err)
-		}
-		if a.Device != "" {
-			pod.Requests[a.Device]++
-		}
-	}
-	return nil
-}
-
-// podIn adds to the estimate what the member's real pod requests beyond its own, as for sidecars and devices.
-func (r restart) podIn(cluster *capacity.Cluster) *capacity.Pod {
-	pod, actual := *r.next, cluster.PodOf(r.next.Member)
-	if actual == nil || r.running == nil {
-		return &pod
-	}
-	beyond := actual.Requests.Plus(-1, r.running.Requests)
-	maps.DeleteFunc(beyond, func(_ corev1.ResourceName, amount int64) bool { return amount <= 0 })
-	pod.Requests = pod.Requests.Plus(1, beyond)
-	return &pod
 }

@@ -11,6 +11,7 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -71,7 +72,7 @@ func TestMemberThatWouldNotFitKeepsRunningUntilThereIsRoom(t *testing.T) {
 	s := newTestEnv(t)
 	free, lists := s.fillNodes(), s.countPodLists()
 	s.changeSpec(grow)
-	require.Contains(t, s.requireHeldForRoom(), "prod-0 keeps running, because with the new spec no node on which it may run has enough free memory")
+	require.Contains(t, s.requireHeldForRoom(), "prod-0 is left as it is, because it might not start with the new spec: no node on which it may run has enough free memory")
 
 	free()
 	s.skip(roomRecheck - time.Second)
@@ -102,7 +103,7 @@ func TestPlacementThatNoNodeHasIsHeld(t *testing.T) {
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
 		spec.Placement.NodeSelector = map[string]string{"rack": "none"}
 	})
-	require.Contains(t, s.requireHeldForRoom(), "there is no node on which it may run")
+	require.Contains(t, s.requireHeldForRoom(), "its node is not selected, and there is no node on which it may run")
 }
 
 func TestMemberThatWouldExceedTheQuotaIsHeld(t *testing.T) {
@@ -167,15 +168,11 @@ func TestTwoRolloutsDoNotCountOnTheSameRoom(t *testing.T) {
 	}
 }
 
-func TestMembersThatAreOffHoldNoRollout(t *testing.T) {
+func TestMembersThatAreOffHoldNoRunningMember(t *testing.T) {
 	s := newTestEnv(t)
 	s.fillNodes()
 	s.addNeighbour(func(*v1alpha1.VirtualizedControlPlane) {})
-	halt := client.RawPatch("application/merge-patch+json", []byte(`{"spec": {"runStrategy": "Halted"}}`))
-	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
-		require.NoError(t, s.client.Patch(t.Context(), &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: name}}, halt))
-	}
-	require.NoError(t, s.client.DeleteAllOf(t.Context(), &kubevirtv1.VirtualMachineInstance{}, client.InNamespace("foreign")))
+	s.stop("foreign", kubevirtv1.RunStrategyHalted, allMembers...)
 	s.changeSpec(grow)
 	require.Equal(t, "prod-0", s.evicted)
 }
@@ -189,4 +186,54 @@ func TestMemberThatPreemptsIsNotHeldByLowerPods(t *testing.T) {
 		spec.PriorityClassName = "preempting"
 	})
 	require.Equal(t, "prod-0", s.evicted)
+}
+
+// stop ends the members' VMIs in a namespace. With RunStrategyAlways, they are then about to start again.
+func (s *testEnv) stop(namespace string, strategy kubevirtv1.VirtualMachineRunStrategy, names ...string) {
+	patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"runStrategy": "`+strategy+`"}}`))
+	for _, name := range names {
+		object := metav1.ObjectMeta{Namespace: namespace, Name: name}
+		require.NoError(s, s.client.Patch(s.Context(), &kubevirtv1.VirtualMachine{ObjectMeta: object}, patch))
+		require.NoError(s, s.client.Delete(s.Context(), &kubevirtv1.VirtualMachineInstance{ObjectMeta: object}))
+	}
+}
+
+func TestHeldChangeDoesNotReachAMemberThatIsDownForAnotherReason(t *testing.T) {
+	for name, change := range map[string]func(*v1alpha1.VirtualizedControlPlaneSpec){
+		"size": grow,
+		"placement": func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+			spec.Placement.NodeSelector = map[string]string{"rack": "none"}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t)
+			s.fillNodes()
+			s.changeSpec(change)
+			s.stop("cp1", kubevirtv1.RunStrategyAlways, "prod-0")
+			s.settle()
+			s.requireHeldForRoom()
+		})
+	}
+}
+
+func TestStoppedMemberDoesNotGrowIntoTheRoomOfOthersThatAreOff(t *testing.T) {
+	s := newTestEnv(t)
+	s.addNeighbour(func(*v1alpha1.VirtualizedControlPlane) {})
+	s.stop("foreign", kubevirtv1.RunStrategyHalted, allMembers...)
+	s.stop("cp1", kubevirtv1.RunStrategyHalted, allMembers...)
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Memory = "120Gi" })
+	s.requireHeldForRoom()
+
+	s.changeSpec(grow)
+	require.Equal(t, allMembers, s.updated())
+}
+
+func TestStoppedMembersDoNotGrowBeyondTheQuota(t *testing.T) {
+	s := newTestEnv(t)
+	q := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "team"}}
+	q.Spec.Hard = corev1.ResourceList{corev1.ResourceRequestsMemory: resource.MustParse("70Gi")}
+	require.NoError(t, s.client.Create(t.Context(), q))
+	s.stop("cp1", kubevirtv1.RunStrategyHalted, allMembers...)
+	s.changeSpec(grow)
+	require.Contains(t, s.requireHeldForRoom(), "ResourceQuota team")
 }

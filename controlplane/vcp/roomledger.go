@@ -81,7 +81,7 @@ func (s *scope) listPods(ctx context.Context) error {
 
 // shortage judges by the last list of the pods. If something is short, it asks for a reconcile when that list expires.
 func (s *scope) shortage(ctx context.Context, r restart, config *kubevirtv1.KubeVirtConfiguration) (capacity.Shortage, error) {
-	others, err := s.otherRestarts(ctx, r.next.Member, config)
+	others, err := s.competitors(ctx, r, config)
 	if err != nil {
 		return capacity.Shortage{}, err
 	}
@@ -99,18 +99,21 @@ func (l *roomLedger) remember(a admission) {
 	l.admitted[a.pod.Member] = a
 }
 
-// otherRestarts returns the pods of all other members that are about to look for a node.
-func (s *scope) otherRestarts(ctx context.Context, self capacity.Member, config *kubevirtv1.KubeVirtConfiguration) (pods []*capacity.Pod, err error) {
+// competitors returns the pods of all other members that are about to look for a node. For a member that is stopped, it adds all
+// others that are. The nodes are empty during a shutdown, but no change may use that to take what they need for their start.
+func (s *scope) competitors(ctx context.Context, self restart, config *kubevirtv1.KubeVirtConfiguration) (pods []*capacity.Pod, err error) {
 	groups, _, err := hosting.Groups(ctx, s.Client, s.now)
 	for _, g := range groups {
 		for _, m := range g.Members {
 			member := capacity.Member{Plane: g.Key(), VM: m.Name}
-			if member == self {
+			if member == self.next.Member {
 				continue
 			}
-			if a, isAdmitted := s.room.admitted[member]; isAdmitted {
+			a, isAdmitted := s.room.admitted[member]
+			hasRestarted := m.Host != "" && m.VMI.Annotations[markers.Revision] == a.revision
+			if isAdmitted && !hasRestarted {
 				pods = append(pods, a.pod)
-			} else if willLookForNode(m) {
+			} else if willLookForNode(m) || self.isStopped && isStopped(m) {
 				pods = append(pods, newRestart(m, m.VM, config).podIn(s.room.cluster))
 			}
 		}

@@ -53,7 +53,8 @@ With --all-namespaces, the command works on the members of all control planes,
 and on no other VM. --selector then narrows these members. Each control plane is
 checked and changed by itself, so one that fails does not hold up the others,
 and no question is asked. The action on starts only the members that are
-installed and are not being replaced, and names the others.`
+installed and are not being replaced, and names the others. The action restart
+is not available.`
 
 // NewPowerCommand returns the command power.
 func NewPowerCommand(factory cmdutil.Factory) *cobra.Command {

@@ -1604,8 +1604,8 @@ spec:
                 type: string
               conditions:
                 description: |-
-                  Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, Installing, Available, Degraded,
-                  Drainable, Progressing, Compliant and EtcdVerified.
+                  Conditions are Ready, Reconciling, Stalled, PreflightPassed, Provisioned, Placed, FailoverReady, Installing, Available,
+                  Degraded, Drainable, Progressing, Compliant and EtcdVerified.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
