@@ -143,6 +143,9 @@ func TestAChangeIsRolledOutOneMemberAtATimeWhileHealthy(t *testing.T) {
 	p.waitHealthy()
 	disruptions := p.watchDisruptions()
 	p.patchSpec("placement: {nodeSelector: {rack: none}}")
+	_, token, _ := strings.Cut(p.waitCondition(v1alpha1.Progressing, "True", "InsufficientCapacity"), markers.Confirm+"=")
+	require.Empty(t, disruptions.String())
+	p.patch(p.object(), "metadata: {annotations: {%s: %q}}", markers.Confirm, token)
 	p.waitCondition(v1alpha1.Placed, "False", "NoFreeHost")
 	e.consistently("a bad change stops at the first member", func() bool { return p.object().Status.HealthyMembers == 2 })
 
