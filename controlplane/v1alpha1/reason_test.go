@@ -100,6 +100,7 @@ func TestControllersSpellNoReasonThemselves(t *testing.T) {
 		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "RecreateDisk", "RestartHungMember", "SuspiciousPassword", // reasons of Events
 		"Completed", "Error", // reasons of a DataVolume's conditions
 		"Off", "Warn", // reset protections
+		"CERTIFICATE", // a PEM type
 	}
 	for path, file := range parseSources(t, token.NewFileSet(), "../*/*.go") {
 		if !choosesReasons(t, path) {
