@@ -81,7 +81,7 @@ func (g *Group) restartBlocker(m *Member) *blocker {
 
 // etcdBlocker applies if etcd may have no voter to spare, although the members' phases say that it has.
 func (g *Group) etcdBlocker(m *Member) *blocker {
-	return cmp.Or(g.connectionBlocker(m), g.voterBlocker(m))
+	return cmp.Or(g.replacementBlocker(m), g.connectionBlocker(m), g.voterBlocker(m))
 }
 
 // PhasesAllow reports whether the members' phases let m be taken down. The model checkers prove this part of the rule on

@@ -41,6 +41,8 @@ type Group struct {
 	// PDBProblem is why those PDBs block every eviction.
 	PDBProblem problem.Problem
 
+	// replacement holds drains and rollouts back while a command changes etcd's members.
+	replacement problem.Problem
 	// enforcedMinAvailable is how many ready pods the controller's PDB requires at the moment.
 	enforcedMinAvailable int
 	// hasImage is true if new members need no installer.

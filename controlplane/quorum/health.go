@@ -7,9 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -84,24 +82,6 @@ func (m *Member) checkMigration(verdict *Verdict) {
 	failsProbe := !m.Agentless && condition(m.VMI, kubevirtv1.VirtualMachineInstanceReady).Status == corev1.ConditionFalse
 	m.Unknown = verdict.findsFault(m.Instance) && verdict.Inconclusive
 	m.Failing = failsProbe || verdict.findsFault(m.Instance) && !m.Unknown
-}
-
-// checkReplacement takes the old VM of a member that is being replaced for down, although it may run and pass every check
-// until `replace` stops it. The replacement begins only once the member has left etcd.
-func (m *Member) checkReplacement() {
-	if !m.Evidence.Replacing || !m.MayVote() {
-		return
-	}
-	m.Failing = true
-	if !record.MemberPhase(m.Phase).IsUp() {
-		return
-	}
-	m.fail(problem.New(problem.Replacing, "it is being replaced, so it has left etcd", finishReplacement))
-	// A migration must still end before the member is evicted.
-	if m.Phase != v1alpha1.MemberMigrating {
-		m.Phase = v1alpha1.MemberUnhealthy
-		m.Since = time.Time{}
-	}
 }
 
 // expectsNoAgent is false for an installed guest that has lost its agent: that shows a hang or a reboot long before the

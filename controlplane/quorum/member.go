@@ -192,6 +192,14 @@ func (m *Member) setInstallPhase(t Timing, now time.Time) {
 	m.Until = end
 }
 
+// FirmwareUUID returns what the member's Node in the target cluster reports as its system UUID, or "" if that is unknown.
+func (m *Member) FirmwareUUID() string {
+	if m.VM == nil || m.VM.Spec.Template == nil || m.VM.Spec.Template.Spec.Domain.Firmware == nil {
+		return ""
+	}
+	return string(m.VM.Spec.Template.Spec.Domain.Firmware.UUID)
+}
+
 // Healthy reports whether the phase is Healthy.
 func (m *Member) Healthy() bool { return m.Phase == v1alpha1.MemberHealthy }
 

@@ -78,6 +78,7 @@ func Observe(o *Objects, now time.Time) *Group {
 	}
 	g.Unverified = g.unverified()
 	g.ConnectionProblem = o.checkConnection(g)
+	g.replacement = o.replacementProblem()
 	g.OtherNodes = o.readOtherNodes(g)
 	o.checkPDBs(g)
 	o.observeStart(g, timing.Start)

@@ -209,9 +209,4 @@ func countedMachinesOf(group *quorum.Group) (counted []machine) {
 	return counted
 }
 
-func machineOf(m *quorum.Member) machine {
-	if m.VM == nil || m.VM.Spec.Template == nil || m.VM.Spec.Template.Spec.Domain.Firmware == nil {
-		return machine{name: m.Name}
-	}
-	return machine{m.Name, string(m.VM.Spec.Template.Spec.Domain.Firmware.UUID)}
-}
+func machineOf(m *quorum.Member) machine { return machine{m.Name, m.FirmwareUUID()} }

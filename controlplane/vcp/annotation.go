@@ -119,7 +119,7 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 	replacement, _ := member.ReplacementOf(s.Plane) // status warns of a malformed record
 	node := s.Hosts[m.Host]
 	switch {
-	case replacement != nil && replacement.Member == m.Name:
+	case replacement.IsReplacing(m.Name):
 		return "The member is being replaced."
 	case nodedrain.Closed(node) && node.Annotations[markers.CordonedBy] != "":
 		return "Node " + m.Host + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."

@@ -13,10 +13,11 @@ import (
 )
 
 // finishReplacement ends a replacement once its member is healthy with a new VM and new disks. The command may have
-// exited long before, and would take a record that is left behind for work to resume.
+// exited long before, and would take a record that is left behind for work to resume. One that includes the target cluster
+// is left to the command, which has yet to ask etcd, and may have more members to replace.
 func (s *scope) finishReplacement(ctx context.Context) error {
 	record, _ := member.ReplacementOf(s.Plane) // the commands report a record that cannot be read
-	if record == nil {
+	if record == nil || record.Target != nil {
 		return nil
 	}
 	m := s.group.Member(record.Member)

@@ -22,8 +22,18 @@ func Finish(ctx context.Context, c client.Client, plane *v1alpha1.VirtualizedCon
 	if record == nil {
 		return err
 	}
-	if err := hosting.Annotate(ctx, c, vm, map[string]string{markers.Replaced: record.Since.Format(time.RFC3339)}); err != nil {
+	if err := Mark(ctx, c, vm, record); err != nil {
 		return err
 	}
+	return End(ctx, c, plane)
+}
+
+// Mark notes on the new VM that it is a replacement.
+func Mark(ctx context.Context, c client.Client, vm *kubevirtv1.VirtualMachine, record *member.Replacement) error {
+	return hosting.Annotate(ctx, c, vm, map[string]string{markers.Replaced: record.Since.Format(time.RFC3339)})
+}
+
+// End removes the record. It fails with a conflict if plane has changed.
+func End(ctx context.Context, c client.Client, plane *v1alpha1.VirtualizedControlPlane) error {
 	return hosting.Change(ctx, c, plane, func(plane *v1alpha1.VirtualizedControlPlane) { delete(plane.Annotations, markers.Replacing) })
 }

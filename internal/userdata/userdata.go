@@ -48,9 +48,17 @@ func Problem(name string, secret *corev1.Secret) string {
 	switch {
 	case secret == nil:
 		return "its user data Secret " + name + " does not exist"
-	case len(secret.Data["userdata"]) == 0 && len(secret.Data["userData"]) == 0: // KubeVirt reads both keys
+	case len(In(secret)) == 0:
 		return "its user data Secret " + name + " has nothing under the key userdata"
 	default:
 		return ""
 	}
+}
+
+// In returns the user data in a Secret. KubeVirt reads both keys.
+func In(secret *corev1.Secret) []byte {
+	if data := secret.Data["userdata"]; len(data) > 0 {
+		return data
+	}
+	return secret.Data["userData"]
 }

@@ -23,7 +23,7 @@ spec:
   clusterIP: %[2]s
   selector: {vm.kubevirt.io/name: %[1]s}
   publishNotReadyAddresses: true
-  ports: [{name: client, port: 2379}, {name: peer, port: 2380}, {name: api, port: 6443}, {name: shell, port: 80}]
+  ports: [{name: client, port: 2379}, {name: peer, port: 2380}, {name: api, port: 6443}, {name: kubelet, port: 10250}, {name: shell, port: 80}]
 `
 
 // What a member's guest reports.

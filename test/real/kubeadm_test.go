@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -42,7 +43,7 @@ func TestKubeadmClusterKeepsEveryAcknowledgedWrite(t *testing.T) {
 		}
 	})
 	p.test(t, "a guest whose kernel hangs is restarted", p.hangKernel)
-	p.test(t, "replace", p.replaceFirstMember)
+	p.test(t, "replace", p.replaceTwoMembers)
 }
 
 func (p *kubeadmPlane) connect(t *testing.T) {
@@ -107,41 +108,54 @@ func requireThreeVoters(t *testing.T, index int) {
 	require.Regexp(t, `^(\w+, started, prod-\d, .*, false\n?){3}$`, members, "three members, of which none is a learner")
 }
 
-// replaceFirstMember follows the guides, on a day when the first token and key have expired. That the member has joined
-// the same cluster shows in its API server, which must find the earlier writes.
-func (p *kubeadmPlane) replaceFirstMember(t *testing.T) {
+// replaceTwoMembers follows the guides, on a day when the first token and key have expired and the last member is dead. That
+// the new members have joined the same cluster shows in their API servers, which must find the earlier writes.
+func (p *kubeadmPlane) replaceTwoMembers(t *testing.T) {
 	p.requireNoLeak(t)
+	before := p.identities(t)
+	replace := []string{"replace", "prod-0", "prod-2", "-n", p.namespace, "--target-kubeconfig", p.kubeconfig, "--yes"}
+
 	tokenID, _, _ := strings.Cut(credentialsIn(t, p.example.read(t))[0], ".")
-	kubectl(t, "--kubeconfig", p.kubeconfig, "-n", "kube-system", "delete", "secret", "kubeadm-certs", "bootstrap-token-"+tokenID)
+	kubectl(t, "--kubeconfig", p.kubeconfig, "-n", "kube-system", "delete", "secret", "bootstrap-token-"+tokenID)
+	_, refusal := shell.Output(t.Context(), "kubevirt-redfish", replace...)
+	require.ErrorContains(t, refusal, "no bootstrap token")
 	p.example.runStep(t, "kubeadm token create")
-	name := p.member(t, 0).name
-	p.writeDuring(t, [3][]string{restart}, func(ctx context.Context) error {
-		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "vm/"+name, "-n", p.namespace, "--insecure"); err != nil {
+
+	p.writeDuring(t, [3][]string{0: restart, 2: {"boot system uefi"}}, func(ctx context.Context) error {
+		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "--force", "vm/prod-2", "-n", p.namespace, "--insecure"); err != nil {
 			return err
 		}
-		if _, err := runInGuest(ctx, 1, fmt.Sprintf("%[1]s member remove $(%[1]s member list | grep %[2]s | cut -d, -f1)", etcdctl, name)); err != nil {
-			return err
+		// Nobody replaces a member within the seconds that the balancer and the controller need to notice its death.
+		for _, condition := range []string{"jsonpath={.status.members[2].phase}=Off", "jsonpath={.status.healthyMembers}=2"} {
+			if err := p.wait(ctx, t, condition); err != nil {
+				return err
+			}
 		}
-		if err := execute(ctx, t, "kubectl", "--kubeconfig", p.kubeconfig, "delete", "node", name); err != nil {
-			return err
-		}
-		return p.replace(ctx, t, name)
+		return execute(ctx, t, "kubevirt-redfish", replace...)
 	})
 	requireJoined(t, 0)
+	requireJoined(t, 2)
 	requireThreeVoters(t, 0)
+	after := p.identities(t)
+	for i, isReplaced := range []bool{true, false, true} {
+		require.Equal(t, isReplaced, before[i].etcdMember != after[i].etcdMember, "the etcd member of prod-%d", i)
+		require.Equal(t, isReplaced, before[i].node != after[i].node, "the Node of prod-%d", i)
+	}
 	p.requireNoLeak(t)
 }
 
-// replace follows the guide's advice for one refusal. If the member led etcd, the others may not answer until their election ends.
-func (p *kubeadmPlane) replace(ctx context.Context, t *testing.T, member string) error {
-	for {
-		out, err := shell.Output(ctx, "kubevirt-redfish", "replace", member, "-n", p.namespace, "--left-etcd", "--yes")
-		t.Log(out, err)
-		if err == nil || !strings.Contains(err.Error(), "other members must be healthy") {
-			return err
-		}
-		if err := p.wait(ctx, t, "jsonpath={.status.healthyMembers}=2"); err != nil {
-			return err
-		}
+// identity is the ID of a member's etcd member, and the UID of its Node.
+type identity struct{ etcdMember, node string }
+
+// identities requires that the cluster has no Nodes but those of the members.
+func (p *kubeadmPlane) identities(t *testing.T) (all []identity) {
+	nodes := strings.Fields(kubectl(t, "--kubeconfig", p.kubeconfig, "get", "nodes", "-o", "jsonpath={.items[*].metadata.uid}"))
+	require.Len(t, nodes, len(kubeadmIPs))
+	members := mustRunInGuest(t, 1, etcdctl+" member list")
+	for i, node := range nodes {
+		id := regexp.MustCompile(fmt.Sprintf(`(\w+), started, prod-%d,`, i)).FindStringSubmatch(members)
+		require.NotNil(t, id, members)
+		all = append(all, identity{id[1], node})
 	}
+	return all
 }

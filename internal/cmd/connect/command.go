@@ -65,7 +65,7 @@ func (f *connectFlags) validate(_ *cobra.Command, args []string) (err error) {
 		return errors.New("connect requires the name of one control plane")
 	case f.targetKubeconfig == "":
 		return errors.New("--target-kubeconfig is required")
-	case f.Server != "" && !IsServerURL(f.Server):
+	case f.Server != "" && !cmdutil.IsServerURL(f.Server):
 		return errors.New("--target-server must be an https URL without credentials or a query")
 	case f.Timeout <= 0:
 		return errors.New("--timeout must be positive")

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 )
 
@@ -13,7 +14,7 @@ import (
 func (c *cluster) failReplacement() Options {
 	c.t.Helper()
 	o := c.options()
-	o.Boot = func(context.Context, string) error { return nil }
+	o.Boot = func(context.Context, vm.MemberKey) error { return nil }
 	require.ErrorContains(c.t, c.run(o), "with --again to delete the new disks")
 	c.writes = nil
 	o = c.options()
@@ -43,7 +44,9 @@ func TestAgainRepeatsTheChecks(t *testing.T) {
 func TestAgainSparesAMemberThatBecomesHealthyDuringTheQuestion(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.failReplacement()
-		o.Confirm = func(ctx context.Context, _ string) error { return replacementrecord.Finish(ctx, c, c.plane(), c.vm()) }
+		o.Confirm = func(ctx context.Context, _ string, _ []string) error {
+			return replacementrecord.Finish(ctx, c, c.plane(), c.vm())
+		}
 		require.ErrorContains(t, c.run(o), "someone else has changed")
 		require.Empty(t, c.writes)
 	})

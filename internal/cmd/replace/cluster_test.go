@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -185,7 +187,7 @@ func (c *cluster) setRunStrategy(strategy kubevirtv1.VirtualMachineRunStrategy) 
 }
 
 // boot stands in for the BMC and an installer.
-func (c *cluster) boot(context.Context, string) error {
+func (c *cluster) boot(context.Context, vm.MemberKey) error {
 	require.True(c.t, isHalted(c.vm()))
 	require.False(c.t, c.exists(replaced, &kubevirtv1.VirtualMachineInstance{}))
 	require.NotEqual(c.t, c.original.Machines[0].UID, c.vm().UID)
@@ -204,9 +206,12 @@ func (c *cluster) wrote(what string, err error) error {
 
 func (c *cluster) options() Options {
 	return Options{
-		Member: client.ObjectKey{Namespace: namespace, Name: replaced}, LeftEtcd: true, Boot: c.boot, Timeout: time.Minute, Out: &c.out,
-		Now:     func() time.Time { return fixture.Started.Add(30 * time.Minute) },
-		Confirm: func(_ context.Context, warning string) error { c.out.WriteString(warning + "\n"); return nil },
+		Namespace: namespace, Members: []string{replaced}, LeftEtcd: true, Boot: c.boot, Timeout: time.Minute, Out: &c.out,
+		Now: func() time.Time { return fixture.Started.Add(30 * time.Minute) },
+		Confirm: func(_ context.Context, warning string, _ []string) error {
+			c.out.WriteString(warning + "\n")
+			return nil
+		},
 	}
 }
 

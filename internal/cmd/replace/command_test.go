@@ -15,7 +15,7 @@ func TestOnlyTheMembersNameConfirmsAReplacement(t *testing.T) {
 		var cmd cobra.Command
 		cmd.SetIn(in)
 		cmd.SetErr(io.Discard)
-		return askForName(ctx, &cmd, "prod-0")
+		return askForNames(ctx, &cmd, "prod-0")
 	}
 	require.NoError(t, ask(t.Context(), strings.NewReader("prod-0\r\n")))
 	for _, answer := range []string{"", "\n", "yes\n", "prod-1\n"} {

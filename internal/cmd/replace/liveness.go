@@ -8,9 +8,14 @@ import (
 
 // The target cluster's verdicts on the other members are evidence only while the controller runs. Its Lease shows that. A team may
 // not read the Lease, so its replacement waits instead until the controller has noted the replacement on the old VM.
+// So does a command that stops a voter: until then, the controller's PodDisruptionBudget lets another member go.
 
-// needsControllerProof reports whether nothing has shown yet that the verdicts are current.
+// needsControllerProof reports whether nothing has shown yet that the controller runs.
 func (r *replacement) needsControllerProof(s *state) bool {
+	if r.Target != nil { // etcd itself shows the others' health
+		vm := s.oldVM(r.record)
+		return vm != nil && vm.DeletionTimestamp == nil && !r.hasControllerAnswered
+	}
 	return r.areLeasesHidden && s.group.Target != nil && !r.hasControllerAnswered
 }
 

@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/vm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
@@ -71,7 +72,7 @@ func TestDryRunNamesWhatWouldBeDeletedAndWritesNothing(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.DryRun = true
-		o.Confirm = func(_ context.Context, warning string) error {
+		o.Confirm = func(_ context.Context, warning string, _ []string) error {
 			c.out.WriteString(warning)
 			return nil
 		}
@@ -128,7 +129,7 @@ func TestRefusesWithoutWriting(t *testing.T) {
 		options func(*Options)
 		want    string
 	}{
-		"unknown member": {nil, func(o *Options) { o.Member.Name = "prod" }, `has a member "prod"`},
+		"unknown member": {nil, func(o *Options) { o.Members = []string{"prod"} }, `has a member "prod"`},
 		"renamed member": {func(o *quorum.Objects) { o.Plane.Spec.Members = []v1alpha1.Member{{Name: "master-a"}} }, nil, `has a member "prod-0"`},
 		"foreign VM":     {func(o *quorum.Objects) { o.Machines[0].OwnerReferences = nil }, nil, "does not belong to prod"},
 		"only member":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] }, nil, "the only member"},
@@ -154,9 +155,11 @@ func TestRefusesWithoutWriting(t *testing.T) {
 		"shared disk": {
 			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
 		},
-		"other replacement":               {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
-		"newer record":                    {replacing(`{"v": 2, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
-		"declined":                        {nil, func(o *Options) { o.Confirm = func(context.Context, string) error { return errors.New("declined") } }, "declined"},
+		"other replacement": {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
+		"newer record":      {replacing(`{"v": 2, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
+		"declined": {nil, func(o *Options) {
+			o.Confirm = func(context.Context, string, []string) error { return errors.New("declined") }
+		}, "declined"},
 		"resumed without confirming etcd": {replacing(`{"v": 1, "member": "prod-0", "vm": "site-prod-0"}`), unconfirmed, "etcdctl member remove"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -200,7 +203,7 @@ func TestDeletesNothingOnceAnotherMemberFails(t *testing.T) {
 func TestOnlyOneOfTwoConcurrentReplacementsBegins(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.Confirm = func(ctx context.Context, _ string) error {
+		o.Confirm = func(ctx context.Context, _ string, _ []string) error {
 			return saveRecord(ctx, c, c.plane(), member.Replacement{Version: member.ReplacementVersion, Member: "prod-1", VM: "x"})
 		}
 		require.ErrorContains(t, c.run(o), `member "prod-1" is being replaced`)
@@ -256,7 +259,7 @@ func TestWithoutAnImageItWaitsForAnInstaller(t *testing.T) {
 func TestAFailedBootIsRepeatedByTheNextRun(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.Boot = func(context.Context, string) error {
+		o.Boot = func(context.Context, vm.MemberKey) error {
 			c.setRunStrategy(kubevirtv1.RunStrategyAlways)
 			return errors.New("image not found")
 		}
@@ -274,7 +277,7 @@ func TestAFailedBootIsRepeatedByTheNextRun(t *testing.T) {
 func TestAnInstallerThatPowersOffIsNotBootedAgain(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.Boot = func(context.Context, string) error { c.boots++; return nil }
+		o.Boot = func(context.Context, vm.MemberKey) error { c.boots++; return nil }
 		for range 2 {
 			require.ErrorContains(t, c.run(o), "--timeout exceeded")
 		}
@@ -300,7 +303,7 @@ func TestDeletesAnAdoptedClaimThatARestoreSwappedOut(t *testing.T) {
 func TestNothingIsDeletedIfTheBootWouldFail(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.CheckBoot = func(context.Context, string) (string, error) { return "", errKilled }
+		o.CheckBoot = func(context.Context, vm.MemberKey) (string, error) { return "", errKilled }
 		require.ErrorIs(t, c.run(o), errKilled)
 		require.Empty(t, c.writes)
 	})
@@ -311,7 +314,7 @@ func TestResumedReplacementChecksItsImageToo(t *testing.T) {
 		c.killAfter(1)
 		require.ErrorIs(t, c.run(c.options()), errKilled)
 		o := c.options()
-		o.CheckBoot = func(context.Context, string) (string, error) { return "", errors.New("no such image") }
+		o.CheckBoot = func(context.Context, vm.MemberKey) (string, error) { return "", errors.New("no such image") }
 		require.ErrorContains(t, c.run(o), "no such image")
 		require.Empty(t, c.deletions())
 	})
@@ -321,8 +324,8 @@ func TestUncheckedImageIsNamedInTheConfirmationAndTheDryRun(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.DryRun = true
-		o.CheckBoot = func(context.Context, string) (string, error) { return "No check.", nil }
-		o.Confirm = func(_ context.Context, warning string) error {
+		o.CheckBoot = func(context.Context, vm.MemberKey) (string, error) { return "No check.", nil }
+		o.Confirm = func(_ context.Context, warning string, _ []string) error {
 			c.out.WriteString(warning)
 			return nil
 		}
@@ -341,7 +344,7 @@ func TestNeedsAHealthyQuorumOfTheOthers(t *testing.T) {
 			}
 			group.Members = append(group.Members, other)
 		}
-		risk := (&state{group: group, member: group.Members[0]}).risk(true)
+		risk := (&state{group: group, member: group.Members[0]}).quorumRisk()
 		require.Equal(t, safe, risk == "", "%d of 4 others are healthy: %s", healthy, risk)
 	}
 }
@@ -394,11 +397,11 @@ func (c *cluster) setBootAction(state string, strategy kubevirtv1.VirtualMachine
 func TestTheBootOfAnEarlierRunIsNeitherStoppedNorTakenForDone(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.options()
-		o.Boot = func(context.Context, string) error { return errKilled }
+		o.Boot = func(context.Context, vm.MemberKey) error { return errKilled }
 		require.ErrorIs(t, c.run(o), errKilled)
 		c.setBootAction("importing", kubevirtv1.RunStrategyHalted)
 
-		o.Boot = func(context.Context, string) error {
+		o.Boot = func(context.Context, vm.MemberKey) error {
 			c.setBootAction("starting", kubevirtv1.RunStrategyAlways)
 			return errors.New("power state is PoweringOn")
 		}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -16,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kubeadm"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
@@ -29,23 +29,8 @@ type state struct {
 	volumes []client.Object
 	// stored is nil if no replacement is in progress.
 	stored *member.Replacement
-}
-
-// findPlane returns the name of the control plane that declares the member.
-func findPlane(ctx context.Context, c client.Reader, member client.ObjectKey) (string, error) {
-	var list v1alpha1.VirtualizedControlPlaneList
-	if err := c.List(ctx, &list, client.InNamespace(member.Namespace)); err != nil {
-		return "", fmt.Errorf("failed to list control planes: %w", err)
-	}
-	planes := slices.DeleteFunc(list.Items, func(p v1alpha1.VirtualizedControlPlane) bool { return !quorum.Declared(&p, member.Name) })
-	switch len(planes) {
-	case 0:
-		return "", fmt.Errorf("no VirtualizedControlPlane in namespace %s has a member %q; give the name of a VM", member.Namespace, member.Name)
-	case 1:
-		return planes[0].Name, nil
-	default:
-		return "", fmt.Errorf("both %s and %s declare a member %s; correct spec.members", planes[0].Name, planes[1].Name, member.Name)
-	}
+	// target is nil unless the target cluster has been read.
+	target *targetState
 }
 
 // read gets the members' health last, so that it is as recent as possible when something is deleted.
@@ -71,9 +56,7 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 	if s.member.VM != nil && !s.Controls(s.member) {
 		return nil, fmt.Errorf("the VM does not belong to %s; see its condition %s", r.plane, v1alpha1.Provisioned)
 	}
-	if s.stored, err = member.ReplacementOf(s.Plane); err == nil && s.stored != nil && s.stored.Member != r.Member.Name {
-		err = fmt.Errorf("member %q is being replaced; run replace for it to finish that first, or abandon it: %s", s.stored.Member, member.AbandonCommand(s.Plane))
-	}
+	s.stored, err = member.ReplacementOf(s.Plane)
 	return s, err
 }
 
@@ -105,8 +88,30 @@ func (s *state) oldVM(r member.Replacement) *kubevirtv1.VirtualMachine {
 	return s.member.VM
 }
 
+// mayBeInTarget is false once the new VM may have started, because its kubelet would take over a Node that is left.
+func (s *state) mayBeInTarget(r member.Replacement) bool {
+	return s.target != nil && r.Target != nil && r.Stage == member.StageDeleting
+}
+
+// oldEtcdMember returns the recorded etcd member, or nil if it is gone or the target cluster was not read.
+func (s *state) oldEtcdMember(r member.Replacement) *kubeadm.EtcdMember {
+	if !s.mayBeInTarget(r) {
+		return nil
+	}
+	return s.target.findEtcdMember(func(e *kubeadm.EtcdMember) bool { return e.ID == r.Target.EtcdMember })
+}
+
+// oldNodes returns the member's recorded Nodes that still exist, as far as the target cluster was read.
+func (s *state) oldNodes(r member.Replacement) []corev1.Node {
+	if !s.mayBeInTarget(r) {
+		return nil
+	}
+	return slices.DeleteFunc(s.target.nodesOf(s.member), func(n corev1.Node) bool { return !slices.Contains(r.Target.Nodes, n.UID) })
+}
+
 func (s *state) hasOldObjects(r member.Replacement) bool {
-	return s.oldVM(r) != nil || len(s.oldVolumes(r)) > 0
+	isInTarget := s.oldEtcdMember(r) != nil || len(s.oldNodes(r)) > 0
+	return isInTarget || s.oldVM(r) != nil || len(s.oldVolumes(r)) > 0
 }
 
 // isRecreated reports whether the new VM exists and the status no longer describes the old disk.
@@ -162,28 +167,6 @@ func (s *state) deadNode() string {
 		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Hosts.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) && !s.Hosts.OutOfService(node.Name) {
 			return node.Name
 		}
-	}
-	return ""
-}
-
-// risk returns why the member's data may still be needed, or "". The other members come first, because removing this
-// one from etcd is safe only while they hold quorum without it.
-func (s *state) risk(leftEtcd bool) string {
-	healthy := s.group.Count(func(m *quorum.Member) bool { return m != s.member && m.Healthy() })
-	down := s.group.First(func(m *quorum.Member) bool { return m != s.member && !m.Healthy() && m.Phase != v1alpha1.MemberLeaving })
-	if down != nil && healthy < s.group.Quorum() {
-		return fmt.Sprintf("%d other members must be healthy, but %s", s.group.Quorum(), s.group.Describe(down, time.Time{}))
-	}
-	wasSeenToLeave := s.group.Target != nil && quorum.VerdictOf(s.member.VM).Left == s.Plane.Generation
-	if wasSeenToLeave {
-		return ""
-	}
-	if !leftEtcd {
-		return "it may still be an etcd member; in the target cluster, find its ID with `etcdctl member list` and run `etcdctl member remove ID`; " +
-			"then, unless health.target detects that (OpenShift only), add --left-etcd"
-	}
-	if s.member.MayStillWork() {
-		return "the target cluster has found nothing wrong with it, which contradicts --left-etcd; remove it from etcd and wait for the next health check"
 	}
 	return ""
 }

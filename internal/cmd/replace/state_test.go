@@ -18,6 +18,6 @@ func TestLeftEtcdIsAcceptedUnlessTheTargetClusterContradictsIt(t *testing.T) {
 		o := fixture.ControlPlane("cp1")
 		withTarget(o, verdict)
 		group := quorum.Observe(o, fixture.Started.Add(time.Hour))
-		require.Empty(t, (&state{Objects: o, group: group, member: group.Member(replaced)}).risk(true), name)
+		require.Empty(t, (&state{Objects: o, group: group, member: group.Member(replaced)}).quorumRisk(), name)
 	}
 }

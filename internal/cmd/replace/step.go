@@ -1,6 +1,7 @@
 package replace
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -27,55 +28,111 @@ func (r *replacement) step(ctx context.Context) error {
 		return err
 	}
 	switch {
-	case !r.saved && s.storedVM() == r.abandonedVM:
+	case !r.saved && s.storedVM() == r.supersededVM:
 		err = saveRecord(ctx, r.client, s.Plane, r.record)
 		r.saved = err == nil
 		return err
 	case s.stored == nil && s.isFinished(r.record):
-		r.done = true
-		r.report(describeResult(s.group))
+		r.succeed(s)
 		return nil
 	case s.storedVM() != r.record.VM:
-		return errors.New("someone else has changed the annotation " + markers.Replacing)
+		return cmp.Or(r.checkTurn(s), errors.New("someone else has changed the annotation "+markers.Replacing))
 	}
-	r.record, r.saved = *s.stored, true
+	if err := r.adopt(s.stored); err != nil {
+		return err
+	}
+	return r.resume(ctx, s)
+}
+
+// resume takes the next action of the stored replacement.
+func (r *replacement) resume(ctx context.Context, s *state) error {
+	if r.record.Stage == member.StageJoined {
+		return r.handOver(ctx, s)
+	}
+	// During the installation, the target cluster has nothing to say and enough to do.
+	if r.record.Stage == member.StageDeleting || s.member.Healthy() {
+		if err := r.readTarget(ctx, s); err != nil {
+			return err
+		}
+	}
 	switch {
 	case s.hasOldObjects(r.record):
 		return r.deleteOld(ctx, s)
 	case !s.isRecreated(r.record):
 		r.report("waiting for the controller to create the new VM; see the conditions of " + r.plane)
 		return nil
-	case s.member.Healthy():
-		return replacementrecord.Finish(ctx, r.client, s.Plane, s.member.VM)
-	default:
+	case !s.member.Healthy():
 		return r.install(ctx, s)
+	case r.Target != nil:
+		return r.confirmJoin(ctx, s)
+	default:
+		return replacementrecord.Finish(ctx, r.client, s.Plane, s.member.VM)
 	}
 }
 
-// describeResult qualifies "healthy", which a guest also is if it has not joined, or has created a cluster of its own.
-func describeResult(g *quorum.Group) string {
-	if g.Unverified != "" {
-		return "replaced and healthy, but etcd is not verified; check that the member has joined it"
+// confirmJoin asks etcd, because a guest is also healthy if it has not joined, or has created a cluster of its own.
+func (r *replacement) confirmJoin(ctx context.Context, s *state) error {
+	if problem := s.target.joinProblem(s.member); problem != "" {
+		r.report("waiting: " + problem)
+		return nil
 	}
-	return "replaced and healthy"
+	r.report("etcd lists it as a healthy voter")
+	if r.Eject != nil {
+		if err := r.Eject(ctx, r.key()); err != nil {
+			return err
+		}
+	}
+	if err := replacementrecord.Mark(ctx, r.client, s.member.VM, &r.record); err != nil {
+		return err
+	}
+	return r.advance(ctx, s, member.StageJoined)
 }
 
-// deleteOld checks before each step that the member's data is not needed.
+// handOver leaves the record for the next member to overwrite, so that drains keep waiting.
+func (r *replacement) handOver(ctx context.Context, s *state) error {
+	if r.isLast {
+		if err := replacementrecord.End(ctx, r.client, s.Plane); err != nil {
+			return err
+		}
+	}
+	r.succeed(s)
+	return nil
+}
+
+// succeed qualifies "healthy" if nobody has asked etcd.
+func (r *replacement) succeed(s *state) {
+	r.done = true
+	if s.group.Unverified != "" && r.record.Stage != member.StageJoined {
+		r.report("replaced and healthy, but etcd is not verified; check that the member has joined it")
+		return
+	}
+	r.report("replaced and healthy")
+}
+
+// deleteOld checks before each step that the member's data is not needed. The disks come last, so that they are deleted
+// only after a list of etcd's members that lacks this one.
 func (r *replacement) deleteOld(ctx context.Context, s *state) error {
 	if err := s.checkPossible(); err != nil {
 		return err
 	}
 	if r.awaitsController(s) {
-		r.report("waiting for the controller to answer, which shows that the other members' health is current")
+		r.report("waiting for the controller to notice the replacement")
 		return r.checkControllerCanAnswer(s)
 	}
-	switch risk := s.risk(r.LeftEtcd); {
+	risk, etcdMember, nodes := r.risk(s), s.oldEtcdMember(r.record), s.oldNodes(r.record)
+	switch {
 	case risk != "":
 		r.report("waiting: " + risk)
 		return nil
 	case !isStopped(s.member):
 		r.report("stopping the VM")
 		return r.halt(ctx, s.member.VM)
+	case etcdMember != nil:
+		r.report("removing " + describeEtcdMember(etcdMember))
+		return retryExec(r.Target.RemoveEtcdMember(ctx, s.target.pod, etcdMember.ID))
+	case len(nodes) > 0:
+		r.report("deleting Node " + nodes[0].Name)
+		return r.Target.DeleteNode(ctx, &nodes[0])
 	default:
 		return r.deleteNext(ctx, s)
 	}
@@ -166,7 +223,7 @@ func (r *replacement) reportWait(s *state) {
 
 // boot stops the VM after a failure, so that the next run boots it again.
 func (r *replacement) boot(ctx context.Context, wasBooting bool) error {
-	failure := r.Boot(ctx, r.plane)
+	failure := r.Boot(ctx, r.key())
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}

@@ -128,7 +128,7 @@ func (p *fleetPlane) keepStartable() error {
 	var startable []bmcaccess.Target
 	for _, t := range p.selected {
 		switch status := t.Status(); {
-		case replacement != nil && replacement.Member == status.Name:
+		case replacement.IsReplacing(status.Name):
 			p.skip(status.Name, "it is being replaced")
 		case status.Phase == v1alpha1.MemberLeaving:
 			p.skip(status.Name, "it has left etcd for a scale-down")

@@ -137,3 +137,12 @@ func (i *Installer) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 	i.flags.members = []string{m.Name}
 	return i.flags.read(ctx, cmd, c)
 }
+
+// Eject ejects the member's ISO, as the command eject does.
+func (i *Installer) Eject(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, m MemberKey) error {
+	vms, err := i.read(ctx, cmd, c, m)
+	if err != nil {
+		return err
+	}
+	return vms.eject(ctx, cmd.OutOrStdout(), permission{accepted: i.flags.accepted, ask: i.flags.ask}, false)
+}
