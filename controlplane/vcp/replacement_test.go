@@ -1,6 +1,7 @@
 package vcp
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,7 +25,12 @@ func TestReplacementEndsOnceTheNewMemberIsHealthy(t *testing.T) {
 		"not healthy":         {func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }, "new-claim", false},
 		"still the old VM":    {func(o *quorum.Objects) { o.Machines[0].UID = "old-vm" }, "new-claim", false},
 		"still the old disks": {func(*quorum.Objects) {}, "old-claim", false},
-		"newer format":        {func(o *quorum.Objects) { o.Plane.Annotations[markers.Replacing] = `{"v": 2}` }, "new-claim", false},
+		"the command has yet to ask etcd": {
+			func(o *quorum.Objects) {
+				o.Plane.Annotations[markers.Replacing] = strings.Replace(record, `"v": 1`, `"v": 2, "target": {}`, 1)
+			}, "new-claim", false,
+		},
+		"newer format": {func(o *quorum.Objects) { o.Plane.Annotations[markers.Replacing] = `{"v": 3}` }, "new-claim", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "prod-0-etcd", UID: tc.claim}}

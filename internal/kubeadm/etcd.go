@@ -89,7 +89,7 @@ func (c *Cluster) listMembers(ctx context.Context, pod *corev1.Pod) (members []E
 	}
 	// An output that was lost must not pass for a list without the member.
 	if json.Unmarshal(out, &list) != nil || len(list.Members) == 0 {
-		return nil, &ExecError{Pod: pod.Name, Command: "member list", Err: errNoResult}
+		return nil, etcdctlError(pod, "member list", errNoResult)
 	}
 	for _, m := range list.Members {
 		members = append(members, EtcdMember{ID: strconv.FormatUint(m.ID, 16), Name: m.Name, ClientURLs: m.ClientURLs, IsLearner: m.IsLearner})
@@ -106,7 +106,7 @@ func (c *Cluster) checkHealth(ctx context.Context, pod *corev1.Pod, endpoints []
 	}
 	// The command also fails if it has found an unhealthy endpoint.
 	if json.Unmarshal(out, &results) != nil {
-		return nil, cmp.Or[error](err, &ExecError{Pod: pod.Name, Command: "endpoint health", Err: errNoResult})
+		return nil, cmp.Or(err, etcdctlError(pod, "endpoint health", errNoResult))
 	}
 	problems := map[string]string{}
 	for _, endpoint := range endpoints {
@@ -136,7 +136,7 @@ func (c *Cluster) etcdctl(ctx context.Context, pod *corev1.Pod, endpoints string
 	}
 	out, err := c.Exec(ctx, pod, append(command, args...))
 	if err != nil {
-		return out, &ExecError{Pod: pod.Name, Command: strings.Join(args, " "), Err: err}
+		return out, etcdctlError(pod, strings.Join(args, " "), err)
 	}
 	return out, nil
 }
@@ -158,14 +158,6 @@ func etcdFlag(pod *corev1.Pod, name string) (value string) {
 
 var errNoResult = errors.New("it has printed no result")
 
-// ExecError means that etcdctl could not be run, or has failed. Both are normal during an election.
-type ExecError struct {
-	Pod, Command string
-	Err          error
+func etcdctlError(pod *corev1.Pod, command string, err error) error {
+	return fmt.Errorf("`etcdctl %s` failed in the target cluster's pod %s: %w", command, pod.Name, err)
 }
-
-func (e *ExecError) Error() string {
-	return fmt.Sprintf("`etcdctl %s` failed in the target cluster's pod %s: %v", e.Command, e.Pod, e.Err)
-}
-
-func (e *ExecError) Unwrap() error { return e.Err }

@@ -28,6 +28,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -42,7 +43,7 @@ var (
 	errKilled = errors.New("killed")
 )
 
-// cluster is a fake API server, with just enough of Kubernetes, KubeVirt and the controller to replace prod-0. These
+// cluster is a fake API server, with just enough of Kubernetes, KubeVirt and the controller to replace a member. These
 // advance by one step before each read of the command. Use it inside synctest.
 type cluster struct {
 	t *testing.T
@@ -50,6 +51,10 @@ type cluster struct {
 	// original holds the objects at the start.
 	original *quorum.Objects
 	uids     int
+	// index is that of the member that is being replaced.
+	index int
+	// afterAdvance lets a target cluster follow the VMs.
+	afterAdvance func()
 	// installed is true while the root disk has a system.
 	installed bool
 	boots     int
@@ -68,7 +73,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 		edit(o)
 	}
 	builder := fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()))
-	c := &cluster{t: t, WithWatch: builder.Build(), original: o, installed: true, afterWrite: func() error { return nil }}
+	c := &cluster{t: t, WithWatch: builder.Build(), original: o, installed: true, afterAdvance: func() {}, afterWrite: func() error { return nil }}
 	for _, object := range fixture.Namespaced(o) {
 		c.create(object.DeepCopyObject().(client.Object))
 	}
@@ -118,9 +123,11 @@ func (c *cluster) plane() *v1alpha1.VirtualizedControlPlane {
 	return &plane
 }
 
+func (c *cluster) name() string { return c.original.Machines[c.index].Name }
+
 func (c *cluster) vm() *kubevirtv1.VirtualMachine {
 	var vm kubevirtv1.VirtualMachine
-	c.exists(replaced, &vm)
+	c.exists(c.name(), &vm)
 	return &vm
 }
 
@@ -141,40 +148,44 @@ func (c *cluster) createVolumes(index int) {
 
 // advance takes one step, so that the command sees each intermediate state.
 func (c *cluster) advance() {
-	vm, running := c.vm(), c.exists(replaced, &kubevirtv1.VirtualMachineInstance{})
+	defer c.afterAdvance()
+	if stored, _ := member.ReplacementOf(c.plane()); stored != nil {
+		c.index = max(0, vmpolicy.IndexOf(c.plane(), stored.Member))
+	}
+	vm, running := c.vm(), c.exists(c.name(), &kubevirtv1.VirtualMachineInstance{})
 	terminating := slices.DeleteFunc(c.volumes(), func(v client.Object) bool { return v.GetDeletionTimestamp() == nil })
 	switch {
 	case vm.UID == "":
 		require.Empty(c.t, terminating, "the new VM would use a terminating volume")
-		vm, err := vmpolicy.Machine(c.plane(), 0, vmpolicy.Capabilities{})
+		vm, err := vmpolicy.Machine(c.plane(), c.index, vmpolicy.Capabilities{})
 		require.NoError(c.t, err)
 		c.create(vm)
 	case running && isHalted(vm):
-		require.NoError(c.t, errors.Join(c.Delete(c.t.Context(), &c.original.Instances[0]), c.Delete(c.t.Context(), &c.original.Launchers[0])))
+		require.NoError(c.t, errors.Join(c.Delete(c.t.Context(), &c.original.Instances[c.index]), c.Delete(c.t.Context(), &c.original.Launchers[c.index])))
 	case !running && !isHalted(vm):
 		c.startGuest()
 	case !running && len(terminating) > 0:
 		terminating[0].SetFinalizers(nil)
 		require.NoError(c.t, c.Update(c.t.Context(), terminating[0]))
 		c.installed = false
-		c.createVolumes(0)
+		c.createVolumes(c.index)
 	default:
 		c.updateStatus()
 	}
 }
 
 func (c *cluster) startGuest() {
-	vmi := c.original.Instances[0].DeepCopy()
+	vmi := c.original.Instances[c.index].DeepCopy()
 	if !c.installed {
 		vmi.Status.Conditions = nil
 	}
 	c.create(vmi)
-	c.create(c.original.Launchers[0].DeepCopy())
+	c.create(c.original.Launchers[c.index].DeepCopy())
 }
 
 func (c *cluster) updateStatus() {
 	plane := c.plane()
-	if m := &plane.Status.Members[0]; !c.installed && m.Installed || m.BMCAddress == "" {
+	if m := &plane.Status.Members[c.index]; !c.installed && m.Installed || m.BMCAddress == "" {
 		m.Installed, m.BMCAddress = m.Installed && c.installed, "redfish-virtualmedia+https://bmc.test"
 		require.NoError(c.t, c.Update(c.t.Context(), plane))
 	}
@@ -189,8 +200,8 @@ func (c *cluster) setRunStrategy(strategy kubevirtv1.VirtualMachineRunStrategy) 
 // boot stands in for the BMC and an installer.
 func (c *cluster) boot(context.Context, vm.MemberKey) error {
 	require.True(c.t, isHalted(c.vm()))
-	require.False(c.t, c.exists(replaced, &kubevirtv1.VirtualMachineInstance{}))
-	require.NotEqual(c.t, c.original.Machines[0].UID, c.vm().UID)
+	require.False(c.t, c.exists(c.name(), &kubevirtv1.VirtualMachineInstance{}))
+	require.NotEqual(c.t, c.original.Machines[c.index].UID, c.vm().UID)
 	c.boots, c.installed = c.boots+1, true
 	c.setRunStrategy(kubevirtv1.RunStrategyAlways)
 	return c.wrote("boot", nil)

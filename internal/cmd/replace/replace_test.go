@@ -156,7 +156,7 @@ func TestRefusesWithoutWriting(t *testing.T) {
 			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
 		},
 		"other replacement": {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
-		"newer record":      {replacing(`{"v": 2, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
+		"newer record":      {replacing(`{"v": 3, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
 		"declined": {nil, func(o *Options) {
 			o.Confirm = func(context.Context, string, []string) error { return errors.New("declined") }
 		}, "declined"},

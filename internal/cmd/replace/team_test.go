@@ -66,11 +66,11 @@ func TestATeamDeletesNothingUntilTheControllerHasAnswered(t *testing.T) {
 	inCluster(t, connectedWith(v1alpha1.MemberHealthy), func(t *testing.T, c *cluster) {
 		c.denyLeases()
 		require.ErrorContains(t, c.run(c.options()), "--timeout exceeded")
-		require.Contains(t, c.out.String(), "waiting for the controller to answer")
+		require.Contains(t, c.out.String(), "waiting for the controller to notice")
 		require.NotRegexp(t, "stopping|deleting", c.out.String())
 
 		vm := &kubevirtv1.VirtualMachine{}
-		require.NoError(t, c.Get(t.Context(), c.options().Member, vm))
+		require.NoError(t, c.Get(t.Context(), client.ObjectKeyFromObject(c.vm()), vm))
 		answer := record.MemberReport{VM: string(vm.UID), ControlPlane: "prod", Members: []string{vm.Name}, Phase: record.MemberOff, Replacing: true}
 		require.NoError(t, hosting.Annotate(t.Context(), c, vm, map[string]string{record.MemberAnnotation: answer.String()}))
 		_ = c.run(c.options()) // which then waits for the new member
