@@ -33,10 +33,10 @@ func TestMembersAreInTheAgentsISOAfterTenCommands(t *testing.T) {
 // Nothing of ours fails without these steps, so only the manual can tell users about them.
 func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
 	for name, c := range map[string]struct{ page, section, want string }{
-		"a stopped member is started again":  {"docs/guides/recover-member.md", "Replace a member", "`online: false`"},
+		"a stopped member is started again":  {"docs/guides/replace-member.md", "Replace a member of any other cluster", "`online: false`"},
 		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "`snippets --secrets-only`"},
 		"subscriptions need another login":   {"docs/installers/metal3.md", "Problems", "`BMCEventSubscription`"},
-		"an added host is used by a Machine": {"docs/installers/openshift.md", "Add or replace a member", "kind: Machine\n"},
+		"an added host is used by a Machine": {"docs/installers/openshift.md", "Install a new member", "kind: Machine\n"},
 	} {
 		t.Run(name, func(t *testing.T) { require.Contains(t, readSection(t, c.page, c.section), c.want) })
 	}

@@ -89,7 +89,9 @@ func (p *kubeadmPlane) restartWaitingMember(t *testing.T, index int) {
 	require.NoError(t, p.wait(t.Context(), t, fmt.Sprintf("jsonpath={.status.members[%d].cause}=ProbeFailing", index)))
 	require.Equal(t, "Installing", kubectl(t, "-n", p.namespace, "get", "vcp", p.name, "-o", fmt.Sprintf("jsonpath={.status.members[%d].phase}", index)))
 	mustRunInGuest(t, index, isWaiting)
-	require.NoError(t, execute(t.Context(), t, "kubevirt-redfish", "power", "restart", "vm/"+p.member(t, index).name, "-n", p.namespace, "--insecure"))
+	// The server cannot know that a guest which runs from its disk has not joined yet.
+	require.NoError(t, execute(t.Context(), t, "kubevirt-redfish", "power", "restart", "vm/"+p.member(t, index).name, "-n", p.namespace,
+		"--insecure", "--accept-risk", "QuorumLoss"))
 }
 
 // requireJoined requires that kubeadm has finished, and that cloud-init has applied the rest of the user data.

@@ -22,6 +22,7 @@ func TestLabTutorialGuidesForControlPlanes(t *testing.T) {
 		{"change-control-plane", hosting.followChange},
 		{"maintain-nodes", hosting.followMaintain},
 		{"recover-member", hosting.followRecover},
+		{"replace-member", hosting.followReplace},
 		{"adopt", hosting.followAdopt},
 		{"member-disks", hosting.followDisks},
 		{"shut-down", hosting.followShutDown},
@@ -108,7 +109,6 @@ func (h hosting) followRecover() {
 	h.run(`kubectl annotate node node-1 guest.kubevirt-redfish.io/node-down=true`)
 	h.await("members[0].phase", "Lost")
 	h.follow(Guide{
-		Skip: map[string]string{"etcdctl": "simulated guests run no etcd"},
 		Before: map[string]func(){
 			"rolling-restart": func() {
 				h.run(`kubectl annotate vmi prod-0 -n cp1 guest.kubevirt-redfish.io/ready=false`) // a hung guest would take five minutes to stop
@@ -121,6 +121,13 @@ func (h hosting) followRecover() {
 			},
 		},
 	})
+}
+
+// test/real runs the commands for a kubeadm cluster on real guests.
+func (h hosting) followReplace() {
+	const reason = "simulated guests run no etcd"
+	h.createPlane()
+	h.follow(Guide{Skip: map[string]string{"etcdctl": reason, "--target-kubeconfig": reason}})
 }
 
 func (h hosting) followAdopt() {
