@@ -113,13 +113,12 @@ func requireThreeVoters(t *testing.T, index int) {
 func (p *kubeadmPlane) replaceTwoMembers(t *testing.T) {
 	p.requireNoLeak(t)
 	before := p.identities(t)
-	replace := []string{"replace", "prod-0", "prod-2", "-n", p.namespace, "--target-kubeconfig", p.kubeconfig, "--yes"}
+	dryRun, replace := p.example.step(t, replaceGuide, "prod.kubeconfig --dry-run"), p.example.step(t, replaceGuide, "prod.kubeconfig --yes")
 
 	tokenID, _, _ := strings.Cut(credentialsIn(t, p.example.read(t))[0], ".")
 	kubectl(t, "--kubeconfig", p.kubeconfig, "-n", "kube-system", "delete", "secret", "bootstrap-token-"+tokenID)
-	_, refusal := shell.Output(t.Context(), "kubevirt-redfish", replace...)
-	require.ErrorContains(t, refusal, "no bootstrap token")
-	p.example.runStep(t, "kubeadm token create")
+	require.ErrorContains(t, p.example.follow(t.Context(), t, replace), "no bootstrap token")
+	p.example.runStep(t, imageGuide, "kubeadm token create")
 
 	p.writeDuring(t, [3][]string{0: restart, 2: {"boot system uefi"}}, func(ctx context.Context) error {
 		if err := execute(ctx, t, "kubevirt-redfish", "power", "off", "--force", "vm/prod-2", "-n", p.namespace, "--insecure"); err != nil {
@@ -131,7 +130,10 @@ func (p *kubeadmPlane) replaceTwoMembers(t *testing.T) {
 				return err
 			}
 		}
-		return execute(ctx, t, "kubevirt-redfish", replace...)
+		if err := p.example.follow(ctx, t, dryRun); err != nil {
+			return err
+		}
+		return p.example.follow(ctx, t, replace)
 	})
 	requireJoined(t, 0)
 	requireJoined(t, 2)

@@ -1,6 +1,7 @@
 package real
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -17,8 +18,9 @@ import (
 )
 
 const (
-	imageGuide = "../../docs/guides/create-from-image.md"
-	sshKey     = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxh user"
+	imageGuide   = "../../docs/guides/create-from-image.md"
+	replaceGuide = "../../docs/guides/replace-member.md"
+	sshKey       = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxhYmxh user"
 	// labPatch fits the example's control plane to the lab, which has little memory and no Multus.
 	labPatch = `
 spec:
@@ -56,7 +58,7 @@ func fillInExample(t *testing.T, c *cluster, image string) example {
 	require.NoError(t, os.Symlink(manifests, filepath.Join(e.dir, "manifests")))
 	require.NoError(t, os.Mkdir(filepath.Join(e.dir, ".ssh"), 0o700))
 	require.NoError(t, os.WriteFile(filepath.Join(e.dir, ".ssh/id_ed25519.pub"), []byte(sshKey), 0o600))
-	e.runStep(t, "JOIN_TOKEN")
+	e.runStep(t, imageGuide, "JOIN_TOKEN")
 
 	text := e.read(t)
 	for document := range strings.SplitSeq(text, documentSeparator) {
@@ -69,15 +71,40 @@ func fillInExample(t *testing.T, c *cluster, image string) example {
 	return e
 }
 
-// runStep runs the step of the guide that contains part.
-func (e example) runStep(t *testing.T, part string) {
+// runStep runs the step of a guide that contains part.
+func (e example) runStep(t *testing.T, guide, part string) {
 	t.Helper()
-	steps := tutorial.Read(t, imageGuide)
+	tutorial.Shell{Dir: e.dir, Env: append(os.Environ(), "HOME="+e.dir, "KUBECONFIG="+labKubeconfig)}.Run(t, e.step(t, guide, part))
+}
+
+// follow runs a step on any goroutine, and for as long as ctx allows. If the output differs from the page, the test fails but continues.
+func (e example) follow(ctx context.Context, t *testing.T, step tutorial.Step) error {
+	cmd := shell.Command(ctx, "bash", "-c", step.Script)
+	cmd.Dir = e.dir
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		return fmt.Errorf("%s: %w\n%s", step.Script, err, out)
+	}
+	t.Logf("%s\n%s", step.Script, out)
+	if !step.Matches(string(out)) {
+		t.Errorf("instead of the output above, the page shows:\n%s", step.Output)
+	}
+	return nil
+}
+
+var etcdMemberID = regexp.MustCompile(`etcd member [0-9a-f]+`)
+
+// step returns the first step of a guide that contains part, with the lab's addresses and namespace.
+func (e example) step(t *testing.T, guide, part string) tutorial.Step {
+	t.Helper()
+	steps := tutorial.Read(t, guide)
 	i := slices.IndexFunc(steps, func(s tutorial.Step) bool { return strings.Contains(s.Script, part) })
-	require.GreaterOrEqual(t, i, 0, "%s has no command with %q", imageGuide, part)
+	require.GreaterOrEqual(t, i, 0, "%s has no command with %q", guide, part)
 	step := steps[i]
 	step.Script = sshFunction + strings.ReplaceAll(labAddresses.Replace(step.Script), "-n cp1", "-n "+e.namespace)
-	tutorial.Shell{Dir: e.dir, Env: append(os.Environ(), "HOME="+e.dir, "KUBECONFIG="+labKubeconfig)}.Run(t, step)
+	step.Output = strings.ReplaceAll(step.Output, "cp1/", e.namespace+"/")
+	step.Ignore = etcdMemberID
+	return step
 }
 
 func (e example) path() string { return filepath.Join(e.dir, "prod.yaml") }

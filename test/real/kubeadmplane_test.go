@@ -118,7 +118,8 @@ func (p *kubeadmPlane) awaitServers(t *testing.T) {
 
 func (p *kubeadmPlane) logIn(t *testing.T) {
 	admin := mustRunInGuest(t, 0, "cat /etc/kubernetes/admin.conf")
-	p.kubeconfig = harness.File(t, admin)
+	p.kubeconfig = filepath.Join(p.example.dir, "prod.kubeconfig")
+	require.NoError(t, os.WriteFile(p.kubeconfig, []byte(admin), 0o600))
 	config, err := clientcmd.RESTConfigFromKubeConfig([]byte(admin))
 	require.NoError(t, err)
 	config.Timeout = 5 * time.Second
