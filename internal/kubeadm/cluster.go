@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,23 +51,26 @@ func New(config *rest.Config) (*Cluster, error) {
 
 const controlPlaneLabel = "node-role.kubernetes.io/control-plane"
 
-// Nodes returns the control plane Nodes, and the one with that name if it exists. kubeadm labels a Node last, so the Node
+// Nodes returns the control plane Nodes, and any with one of the names. kubeadm labels a Node last, so the Node
 // of a failed join has no role.
-func (c *Cluster) Nodes(ctx context.Context, name string) ([]corev1.Node, error) {
+func (c *Cluster) Nodes(ctx context.Context, names []string) ([]corev1.Node, error) {
 	var list corev1.NodeList
 	if err := c.Client.List(ctx, &list, client.HasLabels{controlPlaneLabel}); err != nil {
 		return nil, fmt.Errorf("failed to list the target cluster's Nodes: %w", err)
 	}
-	if slices.ContainsFunc(list.Items, func(n corev1.Node) bool { return n.Name == name }) {
-		return list.Items, nil
-	}
-	var named corev1.Node
-	err := c.Client.Get(ctx, client.ObjectKey{Name: name}, &named)
-	if client.IgnoreNotFound(err) != nil {
-		return nil, fmt.Errorf("failed to get the target cluster's Node %s: %w", name, err)
-	}
-	if err == nil {
-		list.Items = append(list.Items, named)
+	for _, name := range names {
+		if slices.ContainsFunc(list.Items, func(n corev1.Node) bool { return n.Name == name }) {
+			continue
+		}
+		var node corev1.Node
+		err := c.Client.Get(ctx, client.ObjectKey{Name: name}, &node)
+		if apierrors.IsNotFound(err) {
+			continue
+		}
+		if err != nil {
+			return nil, fmt.Errorf("failed to get the target cluster's Node %s: %w", name, err)
+		}
+		list.Items = append(list.Items, node)
 	}
 	return list.Items, nil
 }

@@ -20,19 +20,12 @@ import (
 
 // plan sets r.record and, if anything is left to delete, runs the checks and sets r.warning. It writes nothing. isNext is
 // false if other members come first, whose replacement will change how much etcd can spare.
-func (r *replacement) plan(ctx context.Context, isNext bool) error {
+func (r *replacement) plan(ctx context.Context, s *state, isNext bool) error {
 	r.warning, r.notes, r.isUnchecked = "", nil, false
-	s, err := r.read(ctx)
-	if err != nil {
-		return err
-	}
 	if isNext {
 		if err := r.checkTurn(s); err != nil {
 			return err
 		}
-	}
-	if err := r.readTarget(ctx, s); err != nil {
-		return err
 	}
 	want, err := vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, r.Member.Name), vmpolicy.Capabilities{})
 	if err != nil {
@@ -55,7 +48,11 @@ func (r *replacement) plan(ctx context.Context, isNext bool) error {
 
 // planAgain fails if it would delete anything that the user was not told of.
 func (r *replacement) planAgain(ctx context.Context, confirmed member.Replacement) error {
-	if err := r.plan(ctx, true); err != nil {
+	s, err := r.readBoth(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.plan(ctx, s, true); err != nil {
 		return err
 	}
 	planned := r.record

@@ -21,9 +21,13 @@ import (
 // queue holds the replacements of one run, in their order.
 type queue []*replacement
 
-// settleTime is how long the checks wait for a target cluster in which an interrupted run has just stopped a member. It
-// covers an election, and the health checks of the load balancer and the controller.
-const settleTime = 3 * time.Minute
+// How long the checks repeat what may pass by itself.
+const (
+	// balancerTime lets the target cluster's load balancer stop sending requests to a member that has just died.
+	balancerTime = 30 * time.Second
+	// settleTime also covers an election and the controller's checks, after an interrupted run has stopped a member.
+	settleTime = 3 * time.Minute
+)
 
 // planQueue checks all members before the first is touched. It writes nothing.
 func planQueue(ctx context.Context, c client.Client, o Options) (queue, error) {
@@ -35,22 +39,41 @@ func planQueue(ctx context.Context, c client.Client, o Options) (queue, error) {
 	_, err = healthlease.Read(ctx, c)        // likewise
 	p := planner{stored: stored, template: replacement{Options: o, client: c, plane: plane.Name, areLeasesHidden: apierrors.IsForbidden(err)}}
 	q := p.unfinished()
-	if len(q) > 1 {
-		if err := p.retry(ctx, q[0], q.sort); err != nil {
-			return nil, err
-		}
+	if err := p.retry(ctx, q[0].report, func() error { return q.plan(ctx, p.finished()) }); err != nil {
+		return nil, err
 	}
-	finished, isNext := p.finished(), true
+	q[len(q)-1].isLast = true
+	return q, nil
+}
+
+// plan sorts the members and plans each. It asks etcd once for all, because a dead voter makes that slow.
+func (q queue) plan(ctx context.Context, finished []string) error {
+	shared, err := q[0].readBoth(ctx)
+	if err != nil {
+		return q[0].refusal(err)
+	}
+	// Failed members go first, because until then etcd can spare no healthy one.
+	slices.SortStableFunc(q, func(a, b *replacement) int {
+		return cmp.Compare(shared.urgencyOf(a.Member.Name), shared.urgencyOf(b.Member.Name))
+	})
+	isNext := true
 	for _, r := range q {
-		r.finished = slices.Clone(finished)
-		if err := p.retry(ctx, r, func(ctx context.Context) error { return r.plan(ctx, isNext) }); err != nil {
-			return nil, err
+		s, err := r.read(ctx)
+		if err != nil {
+			return r.refusal(err)
+		}
+		s.target, r.finished = shared.target, slices.Clone(finished)
+		if err := r.plan(ctx, s, isNext); err != nil {
+			return r.refusal(err)
 		}
 		finished = append(finished, r.Member.Name)
 		isNext = isNext && r.record.Stage == member.StageJoined
 	}
-	q[len(q)-1].isLast = true
-	return q, nil
+	return nil
+}
+
+func (r *replacement) refusal(err error) error {
+	return fmt.Errorf("cannot replace %s: %w", r.Member.Name, err)
 }
 
 // findPlane returns the control plane that declares all the members.
@@ -121,20 +144,23 @@ func (p planner) newReplacement(name string) *replacement {
 	return r
 }
 
-// retry repeats checks only after an interrupted run. Otherwise nobody should have to wait for a refusal.
-func (p planner) retry(ctx context.Context, r *replacement, check func(context.Context) error) (err error) {
+// retry returns the result of the last attempt. It makes only one unless the checks include the target cluster.
+func (p planner) retry(ctx context.Context, report func(string), check func() error) (err error) {
+	if p.template.Target == nil {
+		return check()
+	}
+	limit := balancerTime
 	if p.isResuming() {
-		waiting, cancel := context.WithTimeoutCause(ctx, settleTime, fmt.Errorf("gave up after %s", settleTime))
-		defer cancel()
-		// The attempts get ctx, so that a slow one finishes.
-		err = cmdutil.Wait{Interval: interval, Report: r.report}.Retry(waiting, func(context.Context) error { return check(ctx) })
-	} else {
-		err = check(ctx)
+		limit = settleTime
 	}
-	if err != nil {
-		return fmt.Errorf("cannot replace %s: %w", r.Member.Name, err)
-	}
-	return nil
+	// The limit ends no attempt, so that a slow one finishes.
+	waiting, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	_ = cmdutil.Wait{Interval: interval, Report: report}.Retry(waiting, func(context.Context) error {
+		err = check()
+		return err
+	})
+	return err
 }
 
 // urgency orders the members. Those of equal urgency keep the user's order.
@@ -148,24 +174,7 @@ const (
 	healthy
 )
 
-// sort puts the failed members first, without which etcd could spare no healthy one.
-func (q queue) sort(ctx context.Context) error {
-	urgencies := map[*replacement]urgency{}
-	first := q[0]
-	s, err := first.read(ctx)
-	if err != nil {
-		return err
-	}
-	if err := first.readTarget(ctx, s); err != nil {
-		return err
-	}
-	for _, r := range q {
-		urgencies[r] = s.urgencyOf(r.Member.Name)
-	}
-	slices.SortStableFunc(q, func(a, b *replacement) int { return cmp.Compare(urgencies[a], urgencies[b]) })
-	return nil
-}
-
+// urgencyOf needs the target cluster, as several members do.
 func (s *state) urgencyOf(name string) urgency {
 	etcdMember, m := s.target.etcdMemberOf(name), s.group.Member(name)
 	switch {

@@ -60,6 +60,15 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 	return s, err
 }
 
+// readBoth also reads the target cluster, if the user has given its kubeconfig.
+func (r *replacement) readBoth(ctx context.Context) (*state, error) {
+	s, err := r.read(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return s, r.readTarget(ctx, s)
+}
+
 // rereadVM reads the member's VM after the control plane. The controller may end the replacement between two reads, and
 // a VM from before that has no mark to protect its new disks.
 func (r *replacement) rereadVM(ctx context.Context, vms []kubevirtv1.VirtualMachine) error {

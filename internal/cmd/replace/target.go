@@ -34,7 +34,7 @@ func (r *replacement) readTarget(ctx context.Context, s *state) (err error) {
 		return nil
 	}
 	t := &targetState{}
-	if t.nodes, err = r.Target.Nodes(ctx, r.Member.Name); err != nil {
+	if t.nodes, err = r.Target.Nodes(ctx, r.Members); err != nil {
 		return err
 	}
 	if err := t.checkIdentity(s.group); err != nil {

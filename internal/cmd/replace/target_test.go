@@ -160,6 +160,15 @@ func TestWaitsOutTheElectionAndRepeatsALostRequest(t *testing.T) {
 	})
 }
 
+func TestTheChecksOutlastABalancerThatStillUsesTheDeadMember(t *testing.T) {
+	inTargetCluster(t, nil, func(t *testing.T, c *targetCluster) {
+		c.powerOff(0)
+		c.failingExecs = 6
+		require.NoError(t, c.run(c.options("prod-0")), &c.out)
+		c.requireReplaced(0)
+	})
+}
+
 func TestStopsNoVoterUntilTheControllerHasNoticed(t *testing.T) {
 	inTargetCluster(t, nil, func(t *testing.T, c *targetCluster) {
 		c.isControllerDown = true
