@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -39,6 +40,26 @@ func DataVolumes(plane *v1alpha1.VirtualizedControlPlane, index int) (all []*cdi
 	}
 	setSource(&all[0].Spec, plane)
 	return all
+}
+
+// DataVolumesOf returns the disks that the controller creates for a member's desired VM. It leaves out one to which a
+// template gives another volume.
+func DataVolumesOf(plane *v1alpha1.VirtualizedControlPlane, vm *kubevirtv1.VirtualMachine) []*cdiv1.DataVolume {
+	all := DataVolumes(plane, IndexOf(plane, vm.Name))
+	return slices.DeleteFunc(all, func(v *cdiv1.DataVolume) bool { return !UsesClaim(vm, v.Name) })
+}
+
+// UsesClaim reports whether one of the VM's volumes is that claim.
+func UsesClaim(vm *kubevirtv1.VirtualMachine, name string) bool {
+	return vm.Spec.Template != nil && slices.ContainsFunc(vm.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool { return ClaimName(v) == name })
+}
+
+// IsAdoptedVolume reports whether spec.members gives the member that claim.
+func IsAdoptedVolume(plane *v1alpha1.VirtualizedControlPlane, memberName, claimName string) bool {
+	isClaim := func(v v1alpha1.MemberVolume) bool { return v.ClaimName == claimName }
+	return slices.ContainsFunc(plane.Spec.Members, func(m v1alpha1.Member) bool {
+		return m.Name == memberName && slices.ContainsFunc(m.Volumes, isClaim)
+	})
 }
 
 // setSource gives the root disk's image, if there is one, to a blank DataVolume.

@@ -135,3 +135,24 @@ func (c *Cluster) Admit(newcomers, others []*Pod) Shortage {
 	}
 	return Shortage{}
 }
+
+// Rejections says, for each node that does not take a pod of the batch even if it starts first, why not. Nodes that lack
+// only room come first, because there the remedy is easiest. It names no other pod.
+func (b *Batch) Rejections(p *Pod) []string {
+	seen := b.asSeenBy(p)
+	e := seen.byPod[p]
+	var full, others []string
+	for i, n := range seen.cluster.nodes {
+		switch reason := p.Rejection(n.Node); {
+		case reason != "":
+			others = append(others, n.Name+" "+reason)
+		case !e.allowed[i]:
+			others = append(others, n.Name+" cannot reach its volumes")
+		case !e.isEligible(i):
+			others = append(others, n.Name+" is ruled out by the placement of another member")
+		case !seen.fits(e, i):
+			full = append(full, n.Name+" lacks "+Shortage{Resources: seen.shortOn([]int{i}, e)}.Lacking())
+		}
+	}
+	return append(full, others...)
+}

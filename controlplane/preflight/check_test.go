@@ -31,12 +31,14 @@ func staticWith(old, replacement string) objects {
 	return objects{planeKey: strings.Replace(static("192.0.2.22", "")[planeKey], old, replacement, 1)}
 }
 
+const privileged = "template: {spec: {serviceAccountName: default}}"
+
 var onHarvester = objects{"StorageClass /harvester-longhorn": "{}"}
 
 func TestValidClusterPassesEveryCheck(t *testing.T) {
 	report := reportOf(t, clusterWith(t, static("192.0.2.22", "").and(onHarvester)))
 	require.Equal(t, "Passed", report.Verdict(), report)
-	require.Len(t, slices.CompactFunc(report, func(a, b Result) bool { return a.Check == b.Check }), len(checks))
+	require.Len(t, slices.CompactFunc(report, func(a, b Result) bool { return a.Check == b.Check }), len(checks)-1, "privileges does not apply")
 }
 
 func TestEachFaultIsFoundWithItsFix(t *testing.T) {
@@ -264,6 +266,10 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"own PDB":                     {objects{"PodDisruptionBudget site/prod": "metadata: {labels: {" + managed + "}}"}, Passed, ""},
 			"claim of an existing member": {objects{"VirtualMachine site/prod-2": "metadata: {labels: {" + managed + "}}", "PersistentVolumeClaim site/prod-2-root": ""}, Passed, ""},
 		},
+		"privileges": {
+			"not allowed": {spec(privileged), Failed, "service account"},
+			"allowed":     {spec(privileged).and(objects{"Namespace /site": "metadata: {labels: {" + privilegedMembersLabel + `: "true"}}`}), Passed, "allows"},
+		},
 		"downtime": {
 			"single member": {spec("replicas: 1"), Warning, "automatic node upgrade"},
 			"allowed":       {spec("replicas: 1, allowDowntime: true"), Passed, "goes down"},
@@ -319,6 +325,21 @@ func importing(hard string) objects {
 	}
 }
 
+func TestMembersKeepThePrivilegesThatTheyHave(t *testing.T) {
+	vm := "spec: {" + privileged + "}"
+	c := clusterWith(t, objects{planeKey: "spec: {replicas: 1, " + privileged + "}", "VirtualMachine site/prod-0": vm})
+	require.Empty(t, resultsOf(reportOf(t, c), "privileges"))
+}
+
+func TestQuotaWithoutRoomForAGivenISOFails(t *testing.T) {
+	c := clusterWith(t, objects{quotaKey: "spec: {hard: {requests.storage: 365Gi}}"})
+	facts, err := Read(t.Context(), Source{Reader: c, Resolve: resolve}, planeOf(t, c))
+	require.NoError(t, err)
+	require.Len(t, resultsOf(facts[0].Check(), checkQuota).With(Warning), 1, "the members may boot from the network")
+	facts[0].ISO = &ISO{Size: 4 * gibibyte}
+	require.Len(t, resultsOf(facts[0].Check(), checkQuota).With(Failed), 1)
+}
+
 func TestImageIsNotCheckedOnceTheDisksExist(t *testing.T) {
 	gone := objects{planeKey: "spec: {rootDisk: {source: {pvc: {name: deleted}}}}"}
 	require.Empty(t, resultsOf(reportOf(t, clusterWith(t, gone.and(populated))), "image"))
@@ -367,7 +388,7 @@ func TestManifestKeepsTheIdentityOfAControlPlaneRestoredFromAnotherNamespace(t *
 	require.NoError(t, c.Create(t.Context(), vm))
 
 	manifest.Annotations = nil
-	facts, err := Read(t.Context(), c, resolve, manifest)
+	facts, err := Read(t.Context(), Source{Reader: c, Resolve: resolve}, manifest)
 	require.NoError(t, err)
 	require.Len(t, resultsOf(facts[0].Check(), "identity").With(Passed), 1)
 	require.Nil(t, manifest.Annotations)

@@ -117,6 +117,15 @@ func (r *reconciler) needsCheck(plane *v1alpha1.VirtualizedControlPlane) bool {
 	return isProvisional || mayBeProvisional
 }
 
+// isProvisional reports whether the report has a result that may end by itself, as when an object arrives or the disks are created.
+func (f *Facts) isProvisional(report Report) bool {
+	if slices.ContainsFunc(report, func(r Result) bool { return r.isMissing || r.isProvisional }) {
+		return true
+	}
+	isAboutNewDisks := func(r Result) bool { return r.Check == checkImage || r.Check == checkQuota }
+	return slices.ContainsFunc(report.With(Warning, NotChecked), isAboutNewDisks) && len(f.newDisks()) > 0
+}
+
 func isBeingAdopted(plane *v1alpha1.VirtualizedControlPlane) bool {
 	provisioned := meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.Provisioned)
 	return len(plane.Spec.Members) > 0 && (provisioned == nil || provisioned.Reason == v1alpha1.ReasonAwaitingAdoption)
@@ -134,7 +143,7 @@ func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedC
 		return nil, err
 	}
 	f.addOtherPlanes(planes.Items)
-	return f, f.readNamespace(ctx, r.live, r.resolve)
+	return f, f.readNamespace(ctx, Source{Reader: r.live, Resolve: r.resolve})
 }
 
 func (r *reconciler) clusterSnapshot(ctx context.Context, refresh bool) (*cluster, error) {
@@ -176,7 +185,7 @@ func (r *reconciler) setCondition(ctx context.Context, checked *v1alpha1.Virtual
 func (r Report) condition(generation int64) metav1.Condition {
 	r = slices.Clone(r)
 	for i := range r {
-		if r[i].isAwaited {
+		if r[i].isMissing {
 			r[i].Status = Warning
 		}
 	}

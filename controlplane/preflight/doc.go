@@ -2,8 +2,9 @@
 // PreflightPassed condition.
 //
 // It reads everything first, then runs pure checks, one file per topic. In the controller it contacts only the API
-// server and DNS: checks that connect to addresses from a spec belong in the CLI. Those that it shares with the command
-// replace are in internal/creation. It may import v1alpha1, hosting, capacity, vmpolicy and the shared packages under internal.
+// server and DNS: checks that connect to addresses from a spec need a [User], or belong in the CLI. The command replace
+// runs the same checks for one member's new VM. It may import the other packages under controlplane, vmpolicy and the
+// shared packages under internal.
 //
-// Read first: [Read], [Facts.Check], [Result].
+// Read first: [Read], [ReadReplacement], [Facts.Check], [Result].
 package preflight

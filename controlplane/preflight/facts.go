@@ -15,21 +15,22 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // Facts is the input of the checks: one control plane and its hosting cluster.
 type Facts struct {
-	// ImageSize is the installer image size in bytes. Zero assumes 2 GiB.
-	ImageSize int64
+	// ISO is the image from which the members will be installed, or nil if none is known.
+	ISO *ISO
 
 	cluster *cluster
 	plane   *v1alpha1.VirtualizedControlPlane
 	// members are the desired VMs, unless invalid is set.
 	members []*kubevirtv1.VirtualMachine
 	invalid error
-	unread  map[kind]string
+	// replacement is nil unless one member gets a new VM. That member is then the first.
+	replacement *replacement
+	unread      map[kind]string
 	// together has the other control planes that are checked with this one.
 	together []*Facts
 	// uncreatedMembers has the pods of the stored control planes that had no VM yet when the cluster was read.
@@ -44,6 +45,8 @@ type Facts struct {
 	limitRanges []corev1.LimitRange
 	// namesakes are the VMs that have a member's name, but not the label.
 	namesakes []kubevirtv1.VirtualMachine
+	// allowsPrivileges is true if the namespace has the label for privileged members. It is read only if one needs it.
+	allowsPrivileges bool
 	// priorityClass is nil if it does not exist.
 	priorityClass *schedulingv1.PriorityClass
 	// attachments is keyed by network name.
@@ -52,13 +55,43 @@ type Facts struct {
 	otherPlanes map[string][]string
 	records     []dnsRecord
 	// references has the results for the objects and addresses that the spec names.
-	references creation.Results
+	references Report
+}
+
+// Source is where the facts come from.
+type Source struct {
+	// Reader must not be a cache, because lists are paged.
+	Reader  client.Reader
+	Resolve Resolver
+	// User is nil in the controller, which does only what is safe on behalf of a tenant.
+	User *User
+}
+
+// User lets the checks act for the user of a command. They then also connect to an image's address, send dry runs and
+// access reviews, and read kinds that the controller may not.
+type User struct {
+	Writer client.Writer
+	// FindController returns the controller's identity.
+	FindController func(context.Context, client.Reader) (user string, groups []string, err error)
 }
 
 // Read collects the facts for defaulted control planes that are to run together, and need not exist. The results are in the
-// same order. Lists are paged, so reader must not be a cache. A denied permission is not an error; the affected checks become
-// [NotChecked]. An image's address is fetched only for this program's commands, whose reader is a [creation.User].
-func Read(ctx context.Context, reader client.Reader, resolve Resolver, planes ...*v1alpha1.VirtualizedControlPlane) ([]*Facts, error) {
+// same order. A denied permission is not an error; the affected checks become [NotChecked].
+func Read(ctx context.Context, source Source, planes ...*v1alpha1.VirtualizedControlPlane) ([]*Facts, error) {
+	all, err := readShared(ctx, source.Reader, planes...)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range all {
+		if err := f.readNamespace(ctx, source); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// readShared reads everything but the control planes' namespaces.
+func readShared(ctx context.Context, reader client.Reader, planes ...*v1alpha1.VirtualizedControlPlane) ([]*Facts, error) {
 	c, err := readCluster(ctx, reader)
 	if err != nil {
 		return nil, err
@@ -79,9 +112,6 @@ func Read(ctx context.Context, reader client.Reader, resolve Resolver, planes ..
 	for i, f := range all {
 		f.together = slices.Concat(all[:i], all[i+1:])
 		f.addOtherPlanes(stored)
-		if err := f.readNamespace(ctx, reader, resolve); err != nil {
-			return nil, err
-		}
 	}
 	return all, nil
 }
@@ -130,10 +160,11 @@ func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
 }
 
 // readNamespace makes six list calls, resolves DNS names and gets each object that the spec names.
-func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve Resolver) error {
+func (f *Facts) readNamespace(ctx context.Context, source Source) (err error) {
 	if f.invalid != nil {
 		return nil //nolint:nilerr // Check reports it
 	}
+	reader := source.Reader
 	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
 	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, ns), appendTo(&f.budgets))
@@ -147,13 +178,20 @@ func (f *Facts) readNamespace(ctx context.Context, reader client.Reader, resolve
 	if l.err != nil {
 		return l.err
 	}
+	if f.replacement != nil {
+		f.removeReplaced()
+	}
+	if err := f.readPrivileges(ctx, reader); err != nil {
+		return err
+	}
 	if err := f.readPriorityClass(ctx, reader); err != nil {
 		return err
 	}
-	if err := f.readReferences(ctx, reader); err != nil {
+	references := &checker{f, source}
+	if f.references, err = references.checkReferences(ctx); err != nil {
 		return err
 	}
-	f.records = resolveRecords(ctx, resolve, f.plane.Spec.Cluster)
+	f.records = resolveRecords(ctx, source.Resolve, f.plane.Spec.Cluster)
 	return f.readAttachments(ctx, reader)
 }
 

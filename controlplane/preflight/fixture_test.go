@@ -129,7 +129,7 @@ func planeOf(t *testing.T, c client.Reader) *v1alpha1.VirtualizedControlPlane {
 
 func reportOf(t *testing.T, c client.Reader) Report {
 	t.Helper()
-	facts, err := Read(t.Context(), c, resolve, planeOf(t, c))
+	facts, err := Read(t.Context(), Source{Reader: c, Resolve: resolve}, planeOf(t, c))
 	require.NoError(t, err)
 	return facts[0].Check()
 }

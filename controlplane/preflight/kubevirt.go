@@ -67,8 +67,8 @@ func (f *Facts) migratableMembers() (names []string) {
 		}
 		return !slices.Contains(modes, corev1.ReadWriteMany)
 	}
-	for i, vm := range f.members {
-		if !slices.ContainsFunc(vmpolicy.DataVolumes(f.plane, i), exclusive) {
+	for _, vm := range f.members {
+		if !slices.ContainsFunc(vmpolicy.DataVolumes(f.plane, vmpolicy.IndexOf(f.plane, vm.Name)), exclusive) {
 			names = append(names, vm.Name)
 		}
 	}

@@ -27,7 +27,7 @@ func (f *Facts) checkLimitRanges() (r Report) {
 			}
 		}
 	}
-	r = append(r, reportFrom(f.request().CheckLimitRanges(f.cluster.storage(), f.limitRanges))...)
+	r = append(r, f.checkClaimSizes()...)
 	return r.orPassed("Each LimitRange admits members, importers and disks.")
 }
 
@@ -59,4 +59,42 @@ func violations(n capacity.Resources, item corev1.LimitRangeItem) (found []strin
 		}
 	}
 	return found
+}
+
+// checkClaimSizes returns a result for each LimitRange that rejects a new disk, or the volume for the ISO.
+func (f *Facts) checkClaimSizes() (r Report) {
+	storage := f.cluster.storage()
+	for i := range f.limitRanges {
+		l := &f.limitRanges[i]
+		for _, disk := range f.newDisks() {
+			if violation := sizeViolation(l, storage.Resolve(disk.Spec.Storage).Request); violation != "" {
+				r = append(r, Failed.Because("LimitRange %s rejects the disk %s: %s.", l.Name, disk.Name, violation).
+					WithFix("widen the LimitRange, or change the sizes in the spec"))
+				break // the other members have the same disks
+			}
+		}
+		if !f.needsISO() {
+			continue
+		}
+		if violation := sizeViolation(l, storage.Resolve(f.isoVolume().Spec.Storage).Request); violation != "" {
+			r = append(r, Failed.Because("LimitRange %s rejects the volume for the ISO: %s.", l.Name, violation).WithFix("widen the LimitRange"))
+		}
+	}
+	return r
+}
+
+// sizeViolation returns "" if the LimitRange admits a claim of that many bytes.
+func sizeViolation(l *corev1.LimitRange, bytes int64) string {
+	size := quota.Amounts{corev1.ResourceStorage: bytes}.Format(corev1.ResourceStorage)
+	for _, item := range l.Spec.Limits {
+		minimum, maximum := item.Min.Storage(), item.Max.Storage()
+		switch {
+		case item.Type != corev1.LimitTypePersistentVolumeClaim:
+		case bytes < minimum.Value():
+			return size + " is below the minimum " + minimum.String()
+		case !maximum.IsZero() && bytes > maximum.Value():
+			return size + " is above the maximum " + maximum.String()
+		}
+	}
+	return ""
 }

@@ -37,6 +37,7 @@ const (
 	kindQuotas        kind = "ResourceQuotas"
 	kindLimitRanges   kind = "LimitRanges"
 	kindPools         kind = "MetalLB IPAddressPools"
+	kindNamespace     kind = "The Namespace"
 	kindPriorityClass kind = "The PriorityClass"
 )
 

@@ -25,7 +25,7 @@ func (f *Facts) existingVM(name string) *kubevirtv1.VirtualMachine {
 func (f *Facts) checkMembers() Report {
 	names := vmpolicy.Unadopted(f.plane, f.vms)
 	if len(names) == 0 {
-		r := append(f.reportUnread(kindBudgets), reportFrom(f.request().CheckNames(f.namesakes, f.budgets))...)
+		r := append(f.reportUnread(kindBudgets), f.checkNames()...)
 		return r.orPassed("No VM, disk or PodDisruptionBudget is in the way of the members.")
 	}
 	return Report{Failed.Because("An unmanaged control plane has this name, so the controller creates nothing. Its VMs: %s.", joinTruncated(names)).

@@ -111,7 +111,7 @@ func (a attachment) check(nic kubevirtv1.Interface) Result {
 	case a.err != nil:
 		return Failed.Because("does not exist.").WithFix("create it (requires Multus), or correct spec.networks")
 	case a.Config == "":
-		return NotChecked.Because("is configured by a file on the nodes.").WithFix("put the configuration into its spec.config")
+		return NotChecked.Because("is configured by a file on the nodes.").WithFix("put the configuration into its spec.config").unrelatedToStart()
 	case json.Unmarshal([]byte(a.Config), &p) != nil:
 		return Failed.Because("has an invalid CNI configuration.").WithFix("correct the JSON in its spec.config")
 	case len(p.Plugins) > 0:
@@ -124,7 +124,7 @@ func (p plugin) check(nic kubevirtv1.Interface) Result {
 	const fix = "use a Linux bridge, or OVN-Kubernetes with the topology localnet or layer2"
 	switch {
 	case p.Type == "macvlan", p.Type == "ipvlan", p.Topology == "layer3":
-		return Failed.Because("has a type that gives VMs no shared L2 segment.").WithFix(fix)
+		return Failed.Because("has a type that gives VMs no shared L2 segment.").WithFix(fix).unrelatedToStart()
 	case nic.Binding == nil && (p.Type == "sriov") != (nic.SRIOV != nil):
 		return Failed.Because("does not match the binding.").WithFix("use binding sriov with CNI type sriov, and only with it")
 	case !slices.Contains([]string{"bridge", "cnv-bridge", "ovn-k8s-cni-overlay", "ovs", "sriov"}, p.Type):

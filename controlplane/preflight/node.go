@@ -35,6 +35,12 @@ const fixRoom = "add a node, free up resources, or change spec.cpu, spec.memory 
 
 // checkNodes asks about other control planes only if this one fits by itself. Their problem then takes the place of its result.
 func (f *Facts) checkNodes() Report {
+	if f.replacement != nil {
+		return f.checkRoomForReplacement()
+	}
+	if unread := f.reportUnread(kindAllPods); unread != nil {
+		return unread
+	}
 	alone, summary := f.checkNodesAlone()
 	result := alone
 	if alone.Status != Failed {

@@ -1,29 +1,12 @@
 package preflight
 
 import (
-	"cmp"
-
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
-	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const mebibyte, gibibyte = 1 << 20, 1 << 30
-
-const (
-	countVMs         corev1.ResourceName = "count/virtualmachines.kubevirt.io"
-	countVMIs        corev1.ResourceName = "count/virtualmachineinstances.kubevirt.io"
-	countDataVolumes corev1.ResourceName = "count/datavolumes.cdi.kubevirt.io"
-
-	// stateSize is the size of the PVC for a VM's EFI variables.
-	stateSize = 10 * mebibyte
-)
 
 // sizingKinds determine the size of pods and PVCs.
 var sizingKinds = []kind{kindKubeVirts, kindCDIConfigs, kindClasses, kindProfiles}
@@ -33,62 +16,36 @@ func (f *Facts) checkQuota() (r Report) {
 		return r.orPassed("The namespace has no ResourceQuota.")
 	}
 	r = f.reportUnread(append([]kind{kindDrivers}, sizingKinds...)...)
-	besides := creation.Besides{Steady: f.steadyUsage(), Passing: f.installUsage()}
-	for _, other := range f.together {
-		if other.plane.Namespace == f.plane.Namespace && other.invalid == nil {
-			besides = other.request().AddTo(creation.Besides{
-				Steady: besides.Steady.Plus(1, other.steadyUsage()), Passing: besides.Passing.Plus(1, other.installUsage()),
-			}, f.cluster.storage())
-		}
+	d := f.demand()
+	for i := range f.quotas {
+		r = append(r, d.check(&f.quotas[i])...)
 	}
-	r = append(r, reportFrom(f.request().CheckQuotas(f.cluster.storage(), f.quotas, besides))...)
+	if f.needsISO() && f.ISO.Size == 0 {
+		r = append(r, doubtful("The size of the ISO is unknown, so the quota was checked for one of %dGi.", assumedISOSize/gibibyte).
+			WithFix("leave room for three PVCs of the size datavolume.storage_size of the BMC server"))
+	}
 	return r.orPassed("Each ResourceQuota has room for the members and their installation.")
 }
 
-// steadyUsage returns the quota that the members need beyond their current usage, apart from the claims of their disks.
-func (f *Facts) steadyUsage() quota.Amounts {
-	vmi := quota.Amounts{countVMIs: 1}
-	usage := quota.Amounts{}.Plus(len(f.members), f.launcher().Resources().Usage().Plus(1, vmi))
-	for _, vm := range f.members {
-		if f.existingVM(vm.Name) == nil {
-			usage[countVMs]++
-		}
+// check returns nothing if the quota has room for everything at once.
+func (d demand) check(q *corev1.ResourceQuota) Report {
+	const fix = "raise the quota, or make the members smaller"
+	lacks := func(needed quota.Amounts) string { return joinTruncated(quota.Lacks(q, needed, d.freed)) }
+	switch {
+	case lacks(d.allAtOnce) == "":
+		return nil
+	case quota.IsScoped(q):
+		return Report{doubtful("If its scopes include the members, ResourceQuota %s lacks %s.", q.Name, lacks(d.allAtOnce)).WithFix(fix)}
+	case lacks(d.steady) != "":
+		return Report{Failed.Because("ResourceQuota %s lacks %s.", q.Name, lacks(d.steady)).WithFix(fix)}
+	case lacks(d.oneAtATime) != "":
+		return Report{Failed.Because("ResourceQuota %s has room for the disks, but not for the temporary claims that CDI needs to finish even one: it lacks %s.",
+			q.Name, lacks(d.oneAtATime)).WithFix(fix)}
+	case lacks(d.withISO) != "":
+		return Report{Failed.Because("ResourceQuota %s has room for the disks, but not for the ISO and its temporary claims: it lacks %s.", q.Name, lacks(d.withISO)).
+			WithFix("raise the quota, or eject the ISOs of other VMs")}
+	default:
+		return Report{doubtful("ResourceQuota %s is tight, so imports may be slow or block each other: for all importers, temporary claims and scratch space at once, it lacks %s.",
+			q.Name, lacks(d.allAtOnce)).WithFix(fix)}
 	}
-	for i := range f.pods {
-		if !capacity.IsFinished(&f.pods[i]) {
-			usage = usage.Plus(-1, capacity.ResourcesOf(&f.pods[i]).Usage().Plus(1, vmi))
-		}
-	}
-	for _, d := range f.disks() {
-		usage = usage.Plus(d.missing, quota.Amounts{countDataVolumes: 1})
-	}
-	if state := f.efiState(); state.class != nil {
-		usage = usage.Plus(state.missing, pvcUsage(state.class, stateSize))
-	}
-	return usage
-}
-
-// installUsage assumes that all uninstalled members import media at once. An import uses a pod and three PVCs: the
-// target, CDI's prime PVC and scratch space. Members from an image need no media, but an importer for each new disk.
-func (f *Facts) installUsage() quota.Amounts {
-	if member.HasImage(f.plane) {
-		return quota.Amounts{}.Plus(len(f.request().NewDisks()), f.importer().Usage())
-	}
-	waiting := len(f.members)
-	for _, m := range f.plane.Status.Members {
-		if m.Installed || m.InstallingSince != nil {
-			waiting--
-		}
-	}
-	size, class := imagesource.VolumeSize(cmp.Or(f.ImageSize, 2*gibibyte), 0), vmpolicy.StorageClass(f.cluster.classes, "")
-	scratch := vmpolicy.StorageClass(f.cluster.classes, f.cluster.cdiConfig.Status.ScratchSpaceStorageClass)
-	perImport := quota.Amounts{countDataVolumes: 1}.Plus(1, f.importer().Usage()).Plus(2, pvcUsage(class, size)).Plus(1, pvcUsage(scratch, size))
-	return quota.Amounts{}.Plus(max(waiting, 0), perImport)
-}
-
-func pvcUsage(class *storagev1.StorageClass, size int64) quota.Amounts {
-	if class == nil {
-		return quota.Claim("", size)
-	}
-	return quota.Claim(class.Name, size)
 }

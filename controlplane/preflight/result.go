@@ -39,8 +39,13 @@ type Result struct {
 	Detail string `json:"detail,omitempty"`
 	// command ends Fix. Tenants do not see it, because it may show the cluster's configuration.
 	command string
-	// isAwaited marks a failure that ends when an object arrives.
-	isAwaited bool
+	// isMissing marks a failure that ends when an object arrives.
+	isMissing bool
+	// isDoubtful marks a warning that the members may be delayed, or may not start. Other warnings are advice.
+	isDoubtful bool
+	// isUnrelatedToStart marks a result that says nothing about whether the members start. In a replacement, only the new
+	// member counts.
+	isUnrelatedToStart bool
 	// isProvisional marks a warning that depends on other control planes.
 	isProvisional bool
 }
@@ -49,6 +54,34 @@ type Result struct {
 func (s Status) Because(format string, args ...any) Result {
 	return Result{Status: s, Reason: fmt.Sprintf(format, args...)}
 }
+
+// missing returns the failure of members that wait for something that can still arrive, such as a Secret.
+func missing(format string, args ...any) Result {
+	r := Failed.Because(format, args...)
+	r.isMissing = true
+	return r
+}
+
+// doubtful returns the warning that the members may be delayed, or may not start.
+func doubtful(format string, args ...any) Result {
+	r := Warning.Because(format, args...)
+	r.isDoubtful = true
+	return r
+}
+
+func (r Result) unrelatedToStart() Result {
+	r.isUnrelatedToStart = true
+	return r
+}
+
+// PreventsStart reports whether the result is a failure that keeps a member from starting.
+func (r Result) PreventsStart() bool { return r.Status == Failed && !r.isUnrelatedToStart }
+
+// DoubtsStart reports whether the result is a warning that a member may be delayed, or may not start.
+func (r Result) DoubtsStart() bool { return r.isDoubtful && !r.isUnrelatedToStart }
+
+// LeavesStartUnknown reports whether the result is of a check that was not made, and might have prevented the start.
+func (r Result) LeavesStartUnknown() bool { return r.Status == NotChecked && !r.isUnrelatedToStart }
 
 // WithFix adds a remedy.
 func (r Result) WithFix(fix string) Result {

@@ -21,7 +21,7 @@ func neighbourOf(plane *v1alpha1.VirtualizedControlPlane, memory v1alpha1.Size) 
 
 func checkTogether(t *testing.T, c client.Reader, planes ...*v1alpha1.VirtualizedControlPlane) Report {
 	t.Helper()
-	facts, err := Read(t.Context(), c, resolve, planes...)
+	facts, err := Read(t.Context(), Source{Reader: c, Resolve: resolve}, planes...)
 	require.NoError(t, err)
 	report := facts[0].Check()
 	require.NotContains(t, report.condition(1).Message, "foreign")

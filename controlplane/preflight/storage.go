@@ -12,6 +12,8 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -29,9 +31,9 @@ type disk struct {
 
 // disks returns the members' distinct disks, a root disk first. Those of adopted members can differ from the spec's.
 func (f *Facts) disks() (disks []disk) {
-	for index := range f.members {
-		for i, volume := range vmpolicy.DataVolumes(f.plane, index) {
-			name := strings.TrimPrefix(volume.Name, vmpolicy.VolumeName(vmpolicy.NameOf(f.plane, index), ""))
+	for _, vm := range f.starting() {
+		for i, volume := range vmpolicy.DataVolumes(f.plane, vmpolicy.IndexOf(f.plane, vm.Name)) {
+			name := strings.TrimPrefix(volume.Name, vmpolicy.VolumeName(vm.Name, ""))
 			if i == 0 {
 				name = vmpolicy.RootDisk
 			}
@@ -46,6 +48,36 @@ func (f *Facts) disks() (disks []disk) {
 		}
 	}
 	return disks
+}
+
+// newDisks returns the disks that CDI has yet to create or to finish.
+func (f *Facts) newDisks() (disks []*cdiv1.DataVolume) {
+	for _, vm := range f.starting() {
+		for _, disk := range vmpolicy.DataVolumesOf(f.plane, vm) {
+			if f.isNew(vm.Name, disk.Name) {
+				disks = append(disks, disk)
+			}
+		}
+	}
+	return disks
+}
+
+func (f *Facts) isNew(memberName, claimName string) bool {
+	if claim := f.findPVC(claimName); claim != nil {
+		return member.IsUnpopulated(claim)
+	}
+	// A restore or a storage migration gives a member another claim, and the controller leaves it at that.
+	existing := f.existingVM(memberName)
+	isRoot := claimName == member.ImageClaim(f.plane, memberName)
+	hasOtherRoot := isRoot && existing != nil && !vmpolicy.UsesClaim(existing, claimName)
+	return !hasOtherRoot
+}
+
+func (c *cluster) storage() *quota.Storage {
+	return &quota.Storage{
+		Classes: c.classes, Profiles: c.profiles, Config: c.cdiConfig.Status,
+		Drivers: c.drivers, AreDriversUnknown: c.unread[kindDrivers] != "",
+	}
 }
 
 // findPVC returns nil if the PVC does not exist.
@@ -67,7 +99,7 @@ func (f *Facts) efiState() disk {
 		return d
 	}
 	d.class = vmpolicy.StorageClass(f.cluster.classes, f.cluster.kubeVirt.Spec.Configuration.VMStateStorageClass)
-	for _, vm := range f.members {
+	for _, vm := range f.starting() {
 		if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[record.PersistentStateLabel] == vm.Name }) {
 			d.missing++
 		}
@@ -110,7 +142,7 @@ func (f *Facts) checkStorage() (r Report) {
 		r = append(r, d.check())
 	}
 	if size := f.plane.Spec.RootDisk.Size.Quantity(); size.CmpInt64(minRootDiskBytes) < 0 {
-		r = append(r, Warning.Because("Disk %s: %s is too small for the operating system of a node.", vmpolicy.RootDisk, f.plane.Spec.RootDisk.Size).
+		r = append(r, doubtful("Disk %s: %s is too small for the operating system of a node.", vmpolicy.RootDisk, f.plane.Spec.RootDisk.Size).
 			WithFix("check the unit of rootDisk.size; the default is 120Gi"))
 	}
 	return r
@@ -127,7 +159,7 @@ func (d disk) check() Result {
 	case d.missing == 0:
 		return Passed.Because("Disk %s: class %s; its PVCs exist.", d.Name, d.class.Name)
 	default:
-		return Warning.Because("Disk %s: StorageProfile %s does not list its modes, so its PVCs may never bind.", d.Name, d.class.Name).
+		return doubtful("Disk %s: StorageProfile %s does not list its modes, so its PVCs may never bind.", d.Name, d.class.Name).
 			WithFix("use an accessMode and volumeMode that the storage supports")
 	}
 }

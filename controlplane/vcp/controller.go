@@ -33,8 +33,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // Reconciler reconciles VirtualizedControlPlanes. All exported fields but ServerRole, BMCCertificateFile and Namespaces are required.
@@ -297,7 +297,7 @@ func (s *scope) requeueIn(after time.Duration) {
 
 // isManaged reports whether o was created for this control plane or a previous one of the same name.
 func (s *scope) isManaged(o client.Object) bool {
-	return creation.IsManaged(s.Plane, o)
+	return vmpolicy.IsManaged(s.Plane, o)
 }
 
 // verifyGeneration checks with a live read that the spec is unchanged. Call it before an irreversible write.

@@ -223,14 +223,10 @@ const secretSuffix = "-bmc"
 
 // secretName returns a member's Secret name, and whether the spec provides it.
 func (s *scope) secretName(member string) (name string, given bool) {
-	switch names := s.Plane.Spec.BMC.SecretNames; {
-	case len(names) == 1:
-		return names[0], true
-	case vmpolicy.IndexOf(s.Plane, member) < len(names):
-		return names[vmpolicy.IndexOf(s.Plane, member)], true
-	default:
-		return member + secretSuffix, false
+	if name := vmpolicy.GivenBMCSecret(s.Plane, member); name != "" {
+		return name, true
 	}
+	return member + secretSuffix, false
 }
 
 // creationError means that a generated Secret does not exist, and that no new one could be created.

@@ -16,7 +16,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -84,7 +83,7 @@ func (s *scope) specVolumes(name string) []*cdiv1.DataVolume {
 	if s.desired[name] == nil {
 		return nil
 	}
-	return creation.DataVolumes(s.Plane, s.desired[name])
+	return vmpolicy.DataVolumesOf(s.Plane, s.desired[name])
 }
 
 // awaitDeletedVolumes keeps a new VM from starting on a claim that is being deleted.
@@ -102,7 +101,7 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 	if m == nil || m.VM == nil {
 		return false
 	}
-	if creation.IsAdoptedVolume(s.Plane, m.Name, want.Name) {
+	if vmpolicy.IsAdoptedVolume(s.Plane, m.Name, want.Name) {
 		return !slices.Contains(vmpolicy.DiskClaims(m.VM), want.Name)
 	}
 	return slices.ContainsFunc(m.VM.Spec.Template.Spec.Volumes, func(v kubevirtv1.Volume) bool {
@@ -114,7 +113,7 @@ func (s *scope) isReplaced(m *quorum.Member, want *cdiv1.DataVolume) bool {
 // createVolume reads the claim again.
 func (s *scope) isAdoptedClaim(ctx context.Context, name string, want *cdiv1.DataVolume) bool {
 	var claim corev1.PersistentVolumeClaim
-	if !creation.IsAdoptedVolume(s.Plane, name, want.Name) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
+	if !vmpolicy.IsAdoptedVolume(s.Plane, name, want.Name) || s.Client.Get(ctx, client.ObjectKeyFromObject(want), &claim, client.UnsafeDisableDeepCopy) != nil {
 		return false
 	}
 	return claim.DeletionTimestamp == nil && !hasOwnerOfKind(&claim, "DataVolume")

@@ -17,7 +17,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -111,7 +110,7 @@ func (s *scope) applyPDB(ctx context.Context, want budget) error {
 	}
 	switch b := s.findPDB(); {
 	case b == nil:
-	case creation.IsForeign(s.Plane, b):
+	case vmpolicy.IsForeign(s.Plane, b):
 		return nameTaken("PodDisruptionBudget", b.Name)
 	case b.Spec.MaxUnavailable != nil: // excludes minAvailable, and apply cannot remove another manager's field
 		return hosting.Change(ctx, s.Client, b, func(b *policyv1.PodDisruptionBudget) { b.Spec.MinAvailable, b.Spec.MaxUnavailable = &minAvailable, nil })

@@ -17,7 +17,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -136,7 +135,7 @@ func (s *scope) hasAccepted(disk client.Object, a member.Assignment) bool {
 // wasGiven reports whether the control plane has accepted the claim of a disk, and its spec or a confirmation has named
 // that. Acceptance alone is no consent: it also follows from a template, a storage migration or a verified restore.
 func (s *scope) wasGiven(disk client.Object, a member.Assignment) bool {
-	isNamedBySpec := a.Claim == vmpolicy.VolumeName(a.Member, a.Disk) || creation.IsAdoptedVolume(s.Plane, a.Member, a.Claim)
+	isNamedBySpec := a.Claim == vmpolicy.VolumeName(a.Member, a.Disk) || vmpolicy.IsAdoptedVolume(s.Plane, a.Member, a.Claim)
 	isConfirmed := a.ConfirmedBy == s.Plane.UID
 	return s.hasAccepted(disk, a) && (isNamedBySpec || isConfirmed)
 }
@@ -145,7 +144,7 @@ func (s *scope) wasGiven(disk client.Object, a member.Assignment) bool {
 func (s *scope) createsDisk(name, disk string) bool {
 	index := vmpolicy.IndexOf(s.Plane, name)
 	generated := vmpolicy.VolumeName(name, disk)
-	if index < 0 || generatedVolume(s.Plane, name, generated) == nil || creation.IsAdoptedVolume(s.Plane, name, generated) {
+	if index < 0 || generatedVolume(s.Plane, name, generated) == nil || vmpolicy.IsAdoptedVolume(s.Plane, name, generated) {
 		return false
 	}
 	vm, err := vmpolicy.Machine(s.Plane, index, vmpolicy.Capabilities{})

@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -22,7 +23,7 @@ const (
 // those that are in a namespace.
 var pendingKinds = map[string]bool{
 	"Secret": true, "ConfigMap": true, claimKind: true, "DataVolume": true, "DataSource": true, "NetworkAttachmentDefinition": true,
-	snapshotKind: true, "ResourceQuota": true, "LimitRange": true, "PriorityClass": false, "StorageClass": false,
+	snapshotKind: true, "ResourceQuota": true, "LimitRange": true, "PriorityClass": false, "StorageClass": false, "Namespace": false,
 }
 
 // pendingClient reads the cluster as it will be once the other objects in the file are applied.
@@ -101,6 +102,10 @@ func (c *pendingClient) Get(ctx context.Context, key client.ObjectKey, into clie
 		}
 		holdsData := o.GetKind() == claimKind || o.GetKind() == snapshotKind
 		if holdsData && c.Client.Get(ctx, key, into, options...) == nil {
+			return nil
+		}
+		if o.GetKind() == "Namespace" && c.Client.Get(ctx, key, into, options...) == nil { // it keeps the labels that it has
+			into.SetLabels(labels.Merge(into.GetLabels(), o.GetLabels()))
 			return nil
 		}
 		return decode(o, into)

@@ -11,7 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 )
 
 const requestTimeout = 30 * time.Second
@@ -42,7 +41,8 @@ type Prober struct {
 
 // Run runs all checks on control planes returned by [Admit], which are to run together.
 func (p *Prober) Run(ctx context.Context, planes ...*v1alpha1.VirtualizedControlPlane) (preflight.Report, error) {
-	facts, err := preflight.Read(ctx, &creation.User{Client: p.Applied, FindController: install.ControllerIdentity}, p.Resolve, planes...)
+	user := &preflight.User{Writer: p.Applied, FindController: install.ControllerIdentity}
+	facts, err := preflight.Read(ctx, preflight.Source{Reader: p.Applied, Resolve: p.Resolve, User: user}, planes...)
 	if err != nil {
 		return nil, err
 	}
@@ -62,15 +62,14 @@ func (p *Prober) Run(ctx context.Context, planes ...*v1alpha1.VirtualizedControl
 }
 
 func (p *Prober) check(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane, facts *preflight.Facts) preflight.Report {
-	var report preflight.Report
-	report.Add("controller", p.checkController(ctx)...)
+	report := preflight.CheckController(ctx, p.Client)
 	report.Add("vip-in-use", p.checkVIPs(ctx, plane)...)
 	report.Add(checkLoadBalancer, p.checkLoadBalancers(ctx, plane.Namespace)...)
 	report.Add("bmc", p.checkBMC(ctx, plane))
 	if p.ISO != "" {
 		result, size := p.checkISO(ctx)
 		report.Add("iso", result)
-		facts.ImageSize = size
+		facts.ISO = &preflight.ISO{Size: size}
 	}
 	if p.Latency.Image != "" {
 		report.Add(checkStorageLatency, p.checkLatency(ctx, plane, facts)...)

@@ -10,7 +10,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -72,8 +71,8 @@ func (r *rehearsal) steps() []step {
 
 // rehearse removes what it has created, even if ctx is canceled. failures are those of the other checks.
 func (p *Prober) rehearse(ctx context.Context, like *v1alpha1.VirtualizedControlPlane, failures preflight.Report) (report preflight.Report) {
-	if slices.ContainsFunc(failures, func(r preflight.Result) bool { return r.Check == preflight.Check(creation.CheckNamespace) }) {
-		report.Add(createCheck, preflight.NotChecked.Because("It needs %s to pass.", creation.CheckNamespace))
+	if slices.ContainsFunc(failures, func(r preflight.Result) bool { return r.Check == preflight.CheckNamespace }) {
+		report.Add(createCheck, preflight.NotChecked.Because("It needs %s to pass.", preflight.CheckNamespace))
 		return report
 	}
 	for _, failed := range failures { // so that nobody waits for a step that cannot pass

@@ -74,6 +74,7 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 		c.create(node)
 	}
 	c.create(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}})
+	c.createPlatform()
 	for i := range o.Machines {
 		c.createVolumes(i)
 		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{record.PersistentStateLabel: o.Machines[i].Name}))

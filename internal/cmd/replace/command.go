@@ -86,6 +86,7 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		},
 	}
 	if f.installer.HasImage() {
+		o.ISOSize = func(ctx context.Context) (int64, error) { return f.installer.Size(ctx, cmd, c) }
 		o.CheckBoot = func(ctx context.Context, plane string) (string, error) {
 			return f.installer.Check(ctx, cmd, c, vm.MemberKey{ControlPlane: plane, Name: member})
 		}

@@ -78,10 +78,7 @@ func (r *replacement) checkRecreation(ctx context.Context, s *state, want *kubev
 	if err := r.checkBootDisk(s, want); err != nil {
 		return err
 	}
-	if err := r.checkCreation(ctx, s, want); err != nil {
-		return err
-	}
-	return checkPrivileges(ctx, r.client, want)
+	return r.checkCreation(ctx, s, want)
 }
 
 // noteUnchecked tells the user of a check that could not be made.

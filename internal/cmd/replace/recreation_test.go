@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -104,11 +103,7 @@ func TestOldDisksMakeRoomInTheQuota(t *testing.T) {
 
 func TestQuotaMustHaveRoomForTheSecondClaimOnCSIStorage(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
-		var class storagev1.StorageClass
-		require.NoError(t, c.Get(t.Context(), client.ObjectKey{Name: "standard"}, &class))
-		class.Provisioner = "csi.test"
-		require.NoError(t, c.Update(t.Context(), &class))
-		c.create(&storagev1.CSIDriver{ObjectMeta: metav1.ObjectMeta{Name: class.Provisioner}})
+		c.useCSI()
 		c.create(storageQuota("400Gi", "300Gi"))
 		c.setRootSize("100Gi")
 		require.ErrorContains(t, c.run(c.options()), "not for the temporary claims")
@@ -168,13 +163,13 @@ func TestSourceThatCannotBeCheckedIsNotReportedAsPassed(t *testing.T) {
 		o := c.options()
 		o.DryRun = true
 		require.NoError(t, c.run(o))
-		require.Regexp(t, "(?s)source of rootDisk was not checked.*not every check could be made", c.out.String())
+		require.Regexp(t, "(?s)could not be made for the new VM: image.*not every check could be made", c.out.String())
 	})
 }
 
 func TestUnreadableUserDataIsJudgedByTheControllersStatus(t *testing.T) {
 	for problem, want := range map[string]string{
-		"": "Secret site/data was not checked",
+		"": "could not be made for the new VM: user-data",
 		"its user data Secret data does not exist": "user data Secret data does not exist",
 	} {
 		withUserData := func(o *quorum.Objects) {

@@ -34,6 +34,8 @@ type Options struct {
 	// CheckBoot runs before the old VM is deleted, and fails if Boot would. It returns a warning if the user has chosen to
 	// go without a check that could not be made.
 	CheckBoot func(ctx context.Context, plane string) (unchecked string, err error)
+	// ISOSize returns the size in bytes of the image that Boot uses, or 0 if it is unknown. If it is nil, no room is required for one.
+	ISOSize func(ctx context.Context) (int64, error)
 	// Timeout starts after the confirmation.
 	Timeout time.Duration
 	// Out receives the progress.

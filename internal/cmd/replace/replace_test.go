@@ -149,7 +149,7 @@ func TestRefusesWithoutWriting(t *testing.T) {
 			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
 		},
 		"removed storage class": {
-			func(o *quorum.Objects) { o.Plane.Spec.DataDisks[0].StorageClassName = "gone" }, nil, "storage class gone of the new disk prod-0-etcd does not exist",
+			func(o *quorum.Objects) { o.Plane.Spec.DataDisks[0].StorageClassName = "gone" }, nil, "Disk etcd: storage class gone not found",
 		},
 		"shared disk": {
 			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
@@ -233,6 +233,7 @@ func TestANodeOutOfServiceIsNoObstacle(t *testing.T) {
 	inCluster(t, func(o *quorum.Objects) {
 		o.Hosts["host-0"].Status.Conditions, o.Hosts["host-0"].Spec.Taints = nil, []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
 	}, func(t *testing.T, c *cluster) {
+		c.addSpareNode()
 		c.original.Instances[0].Status.NodeName = "host-1"
 		require.NoError(t, c.run(c.options()))
 		c.requireReplacedOnce()
@@ -375,7 +376,7 @@ func TestWarnsIfItMayNotListStorageClasses(t *testing.T) {
 			},
 		})
 		require.NoError(t, c.run(c.options()))
-		require.Contains(t, c.out.String(), "storage classes of the new disks were not checked")
+		require.Contains(t, c.out.String(), "could not be made for the new VM: hosts, storage,")
 	})
 }
 

@@ -10,7 +10,6 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/creation"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -54,7 +53,7 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 		recreated = append(recreated, v.Name)
 	}
 	// Nothing would recreate a claim that comes from spec.template.
-	own := slices.DeleteFunc(vmpolicy.DiskClaims(s.member.VM), func(claim string) bool { return creation.UsesClaim(want, claim) && !slices.Contains(recreated, claim) })
+	own := slices.DeleteFunc(vmpolicy.DiskClaims(s.member.VM), func(claim string) bool { return vmpolicy.UsesClaim(want, claim) && !slices.Contains(recreated, claim) })
 	for _, v := range s.volumes { // the new VM would go back to a disk that a restore has swapped out
 		if v.GetLabels()[markers.Member] == name && slices.Contains(recreated, v.GetName()) {
 			own = append(own, v.GetName())
@@ -66,7 +65,7 @@ func (s *state) memberVolumes(want *kubevirtv1.VirtualMachine) []client.Object {
 		}
 	}
 	for _, v := range s.volumes { // the claims that it has used before a restore or a storage migration
-		if claim, ok := v.(*corev1.PersistentVolumeClaim); ok && member.AssignmentOf(claim).Member == name && !creation.UsesClaim(want, claim.Name) {
+		if claim, ok := v.(*corev1.PersistentVolumeClaim); ok && member.AssignmentOf(claim).Member == name && !vmpolicy.UsesClaim(want, claim.Name) {
 			own = append(own, claim.Name)
 		}
 	}
@@ -84,7 +83,7 @@ func checkUnshared(ctx context.Context, c client.Reader, member client.ObjectKey
 	}
 	for i := range vms.Items {
 		for _, v := range volumes {
-			if vm := &vms.Items[i]; vm.Name != member.Name && creation.UsesClaim(vm, v.GetName()) {
+			if vm := &vms.Items[i]; vm.Name != member.Name && vmpolicy.UsesClaim(vm, v.GetName()) {
 				return fmt.Errorf("VM %s also uses %s; detach it from one of the VMs first", vm.Name, describe(v))
 			}
 		}
@@ -101,8 +100,8 @@ func (r *replacement) checkBootDisk(s *state, want *kubevirtv1.VirtualMachine) e
 		return nil
 	}
 	bootClaim := claims[0]
-	isCreated := slices.ContainsFunc(creation.DataVolumes(s.Plane, want), func(v *cdiv1.DataVolume) bool { return v.Name == bootClaim })
-	if !isCreated && creation.UsesClaim(old, bootClaim) {
+	isCreated := slices.ContainsFunc(vmpolicy.DataVolumesOf(s.Plane, want), func(v *cdiv1.DataVolume) bool { return v.Name == bootClaim })
+	if !isCreated && vmpolicy.UsesClaim(old, bootClaim) {
 		return fmt.Errorf("it would keep its boot disk %s, which a template names and the controller cannot create again; "+
 			"take that volume out of the template and set rootDisk.source, or name a new one there", bootClaim)
 	}

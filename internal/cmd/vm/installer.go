@@ -46,6 +46,20 @@ func (i *Installer) Validate(cmd *cobra.Command) error {
 // HasImage reports whether --iso is set. Without it there is nothing to boot.
 func (i *Installer) HasImage() bool { return i.flags.image.iso != "" }
 
+// Size returns the size of the image in bytes. It is 0 if this machine cannot find it out from a URL, which [Installer.Check] judges.
+func (i *Installer) Size(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (int64, error) {
+	image, err := i.flags.image.open(ctx, cmd, c)
+	if err != nil {
+		return 0, err
+	}
+	defer image.close()
+	if image.file != nil {
+		return image.file.Size(), nil
+	}
+	seen, _ := inspectURL(ctx, image)
+	return seen.Size, nil
+}
+
 // imageUnchecked is the risk of deleting a member for an image that may not boot. It belongs to one request, so no system
 // lists it.
 const imageUnchecked risk.ID = "ImageUnchecked"
@@ -104,17 +118,21 @@ func checkURL(ctx context.Context, i *image, firmware iso.Firmware) (unchecked s
 	if i.file != nil {
 		return "", nil
 	}
+	seen, err := inspectURL(ctx, i)
+	if errors.As(err, new(*imagesource.Unusable)) {
+		return "", localRefusal(err)
+	}
+	return bootimage.Unchecked(err), localRefusal(seen.ISO.Check(firmware))
+}
+
+func inspectURL(ctx context.Context, i *image) (imagesource.Inspection, error) {
 	ctx, cancel := context.WithTimeout(ctx, imageProbeTimeout)
 	defer cancel()
 	source := imagesource.Source{
 		URL: i.uri, UserName: i.access.UserName, Password: i.access.Password, Unverified: !ptr.Deref(i.access.VerifyCertificate, true),
 	}
 	prober := imagesource.NewProber(imagesource.Options{Policy: imagesource.Policy{Loopback: true}})
-	seen, err := prober.InspectISO(ctx, source)
-	if errors.As(err, new(*imagesource.Unusable)) {
-		return "", localRefusal(err)
-	}
-	return bootimage.Unchecked(err), localRefusal(seen.ISO.Check(firmware))
+	return prober.InspectISO(ctx, source)
 }
 
 // Boot boots the member from the image once, and prints its progress. The caller must have the user's consent to

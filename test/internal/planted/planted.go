@@ -1,5 +1,6 @@
 // Package planted lists control planes, sound ones and ones with a planted fault, with what preflight must say of each
-// and what must happen once it is applied. test/real runs them.
+// and what must happen once it is applied. test/real runs them. test/controlplane plants the same faults in a running
+// control plane, for which replace must give the same verdict.
 //
 // Every field of the spec that refers to something else needs a case, and this package's own test finds one that has none.
 //
@@ -42,10 +43,15 @@ type Case struct {
 	Cause string
 	// Event matches one in the namespace. It is for a cause that status takes from the controller's own preflight.
 	Event string
+
+	// NotForReplace says why the fault cannot be planted in a control plane that runs. It is empty if it can.
+	NotForReplace string
+	// PeerStorage is what the disks of the members after the first take of the quota.
+	PeerStorage string
 }
 
 // CreationChecks matches a result that says that a member cannot be created, or that this is unknown.
-const CreationChecks = `(?m)^(Failed|Warning|NotChecked) +(controller|members|namespace|image|user-data|volumes|bmc-secret|quota|limit-range|storage):.*`
+const CreationChecks = `(?m)^(Failed|Warning|NotChecked) +(controller|members|namespace|image|user-data|volumes|bmc-secret|quota|limit-range|storage|privileges):.*`
 
 const (
 	fromImage    = "rootDisk: {source: {http: {url: 'IMAGES/os.iso'}}}"
@@ -55,6 +61,8 @@ const (
 	notFetched   = "NotChecked +image: The source of rootDisk was not checked"
 	quotaRefusal = `"prime-\S+" is forbidden: exceeded quota: disks`
 	lacksClaim   = "{spec: {domain: {devices: {disks: [{name: extra}]}}, volumes: [{name: extra, persistentVolumeClaim: {claimName: absent}}]}}"
+	ownsName     = "the control plane has the object with that name"
+	isImmutable  = "the field cannot be changed"
 	adopted      = "template: {spec: {domain: {devices: {disks: [{name: os}]}}, volumes: [{name: os, dataVolume: {name: absent}}]}}"
 )
 
@@ -93,30 +101,36 @@ var Cases = map[string]Case{
 	"VM with a member's name": {
 		Before: []string{"{apiVersion: kubevirt.io/v1, kind: VirtualMachine, metadata: {name: cp-0}, spec: {runStrategy: Halted, " +
 			"template: {spec: {domain: {memory: {guest: 128Mi}, devices: {}}}}}}"},
-		Verdict: "Failed +members: VirtualMachine cp-0 already exists", Cause: "VirtualMachine cp-0 already exists",
+		Verdict: "Failed +members: VirtualMachine cp-0 already exists", Cause: "VirtualMachine cp-0 already exists", NotForReplace: ownsName,
 	},
 	"claim with a disk's name": {
 		Before: []string{"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: cp-0-root}, " +
 			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"},
-		Verdict: "Failed +members: PersistentVolumeClaim cp-0-root already exists", Cause: "PersistentVolumeClaim cp-0-root already exists",
+		Verdict: "Failed +members: PersistentVolumeClaim cp-0-root already exists", Cause: "PersistentVolumeClaim cp-0-root already exists", NotForReplace: ownsName,
+	},
+	"claim with a data disk's name": {
+		Spec: "dataDisks: [{name: logs, size: 1Gi}]",
+		Before: []string{"{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: cp-0-logs}, " +
+			"spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"},
+		Verdict: "Failed +members: PersistentVolumeClaim cp-0-logs already exists", Cause: "PersistentVolumeClaim cp-0-logs already exists",
 	},
 	"disk of an earlier control plane": {
 		Before: []string{"{apiVersion: cdi.kubevirt.io/v1beta1, kind: DataVolume, metadata: {name: cp-0-root, " +
 			"labels: {" + markers.Cluster + ": cp, " + markers.ManagedBy + ": " + markers.Product + ", " + markers.Member + ": cp-0}}, " +
 			"spec: {source: {blank: {}}, storage: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}"},
-		Verdict: "Failed +members: .* no VM for cp-0 without a confirmation", Cause: "ConfirmationRequired",
+		Verdict: "Failed +members: .* no VM for cp-0 without a confirmation", Cause: "ConfirmationRequired", NotForReplace: ownsName,
 	},
 	"PodDisruptionBudget with the control plane's name": {
 		Before:  []string{"{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: cp}, spec: {minAvailable: 1}}"},
-		Verdict: "Failed +members: PodDisruptionBudget cp already exists", Cause: "PodDisruptionBudget cp already exists",
+		Verdict: "Failed +members: PodDisruptionBudget cp already exists", Cause: "PodDisruptionBudget cp already exists", NotForReplace: ownsName,
 	},
 
 	"quota without room for a second claim": {
-		Spec: "replicas: 3, rootDisk: {size: 120Gi}", Before: storageQuota("400Gi"),
+		Spec: "replicas: 3, rootDisk: {size: 120Gi}", Before: storageQuota("400Gi"), PeerStorage: "254Gi",
 		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "ResourceQuota disks", Event: quotaRefusal,
 	},
 	"quota without room for an import": {
-		Spec: "replicas: 3, rootDisk: {size: 40Gi, source: {http: {url: 'IMAGES/os.iso'}}}", Before: storageQuota("150Gi"),
+		Spec: "replicas: 3, rootDisk: {size: 40Gi, source: {http: {url: 'IMAGES/os.iso'}}}", Before: storageQuota("150Gi"), PeerStorage: "85Gi",
 		Verdict: "Failed +quota: ResourceQuota disks .* temporary claims", Cause: "ResourceQuota disks", Event: quotaRefusal,
 	},
 	"quota in the file without room for scratch space": {
@@ -193,6 +207,11 @@ var Cases = map[string]Case{
 	},
 	"claim of an adopted member, which the controller creates": {
 		Fields: []string{"members.volumes.claimName"}, Spec: "members: [{name: master, volumes: [{claimName: absent, size: 1Gi}], " + adopted + "}]",
+		NotForReplace: isImmutable,
+	},
+	"privileged template": {
+		Spec:    "template: {spec: {domain: {devices: {disks: [{name: token}]}}, volumes: [{name: token, serviceAccount: {serviceAccountName: default}}]}}",
+		Verdict: "Failed +privileges: A member has a service account", Cause: "privileged-members=true",
 	},
 	"storage class": {
 		Fields: []string{"rootDisk.storageClassName", "dataDisks.storageClassName", "members.volumes.storageClassName"},
@@ -218,5 +237,5 @@ var Cases = map[string]Case{
 	"size of a member": {Fields: []string{"cpu", "memory"}, Spec: "memory: 2000Gi", Verdict: noRoom + "lacks memory", Cause: noNode},
 	"huge pages":       {Fields: []string{"hugepages"}, Spec: "hugepages: 2Mi", Verdict: noRoom + "lacks hugepages-2Mi", Cause: noNode},
 	"CPU manager":      {Fields: []string{"dedicatedCPUs"}, Spec: "dedicatedCPUs: true", Verdict: noRoom + "has no CPU manager", Cause: noNode},
-	"architecture":     {Fields: []string{"architecture"}, Spec: "architecture: arm64, firmware: UEFI", Verdict: noRoom + "is not arm64", Cause: noNode},
+	"architecture":     {Fields: []string{"architecture"}, Spec: "architecture: arm64, firmware: UEFI", Verdict: noRoom + "is not arm64", Cause: noNode, NotForReplace: isImmutable},
 }

@@ -1,4 +1,4 @@
-package creation
+package preflight
 
 import (
 	"context"
@@ -28,8 +28,8 @@ const (
 )
 
 // checkImage returns nothing unless a disk is yet to be created from the image.
-func (c *checker) checkImage(ctx context.Context) (Results, error) {
-	disks := slices.DeleteFunc(c.NewDisks(), func(v *cdiv1.DataVolume) bool { return v.Spec.Source != nil && v.Spec.Source.Blank != nil })
+func (c *checker) checkImage(ctx context.Context) (Report, error) {
+	disks := slices.DeleteFunc(c.newDisks(), func(v *cdiv1.DataVolume) bool { return v.Spec.Source != nil && v.Spec.Source.Blank != nil })
 	if len(disks) == 0 {
 		return nil, nil
 	}
@@ -38,7 +38,7 @@ func (c *checker) checkImage(ctx context.Context) (Results, error) {
 	source := disk.Spec.Source
 	if source == nil || source.PVC != nil || source.Snapshot != nil {
 		result, err := c.checkClone(ctx, disk)
-		return Results{result}, err
+		return Report{result}, err
 	}
 	return c.checkImport(ctx, disk)
 }
@@ -48,21 +48,21 @@ func sizeOf(disk *cdiv1.DataVolume) *resource.Quantity {
 }
 
 func tooLarge(disk *cdiv1.DataVolume) Result {
-	return Fatal.because("the image needs more than the %s of the new disk", sizeOf(disk)).withFix("raise rootDisk.size")
+	return Failed.Because("The image needs more than the %s of the new disk.", sizeOf(disk)).WithFix("raise rootDisk.size")
 }
 
 // checkImport checks a source from which an importer downloads.
-func (c *checker) checkImport(ctx context.Context, disk *cdiv1.DataVolume) (Results, error) {
+func (c *checker) checkImport(ctx context.Context, disk *cdiv1.DataVolume) (Report, error) {
 	references := c.importerReferences(disk.Spec.Source)
 	all, err := c.getAll(ctx, references)
 	switch {
 	case err != nil:
 		return nil, err
-	case c.user == nil:
+	case c.User == nil:
 		return append(all, onlyInCommand("the image's address")), nil
 	}
 	if err := c.tryCreation(ctx, disk); err != nil {
-		return append(all, Fatal.because("CDI rejects the new disk: %s", describe(err)).withFix(fixSource)), nil
+		return append(all, Failed.Because("CDI rejects the new disk: %s.", describe(err)).WithFix(fixSource)), nil
 	}
 	if disk.Spec.Source.HTTP == nil {
 		return append(all, notFetched("only CDI can read this kind of source")), nil
@@ -71,7 +71,7 @@ func (c *checker) checkImport(ctx context.Context, disk *cdiv1.DataVolume) (Resu
 }
 
 // importerReferences returns the objects without which the importer does not start.
-func (r *Request) importerReferences(source *cdiv1.DataVolumeSource) (all []reference) {
+func (f *Facts) importerReferences(source *cdiv1.DataVolumeSource) (all []reference) {
 	var secrets []string
 	var certificates string
 	switch {
@@ -88,9 +88,9 @@ func (r *Request) importerReferences(source *cdiv1.DataVolumeSource) (all []refe
 		secrets = []string{source.GCS.SecretRef}
 	}
 	for _, name := range secrets {
-		all = append(all, r.secret(name, sourceField))
+		all = append(all, f.secret(name, sourceField))
 	}
-	all = append(all, r.configMap(certificates, sourceField))
+	all = append(all, f.configMap(certificates, sourceField))
 	return slices.DeleteFunc(all, func(r reference) bool { return r.key.Name == "" })
 }
 
@@ -111,7 +111,7 @@ func (c *checker) tryCreation(ctx context.Context, disk *cdiv1.DataVolume) error
 	trial.GenerateName = "preflight-" // the disk's own name may still be in use
 	trial.Name = ""
 	trial.Labels = nil
-	if err := c.user.Create(ctx, trial, client.DryRunAll); apierrors.IsInvalid(err) {
+	if err := c.User.Writer.Create(ctx, trial, client.DryRunAll); apierrors.IsInvalid(err) {
 		return err
 	}
 	return nil
@@ -136,21 +136,21 @@ func probe(ctx context.Context, disk *cdiv1.DataVolume, roots []byte) Result {
 	_, isPermanent := errors.AsType[*imagesource.Unusable](err)
 	switch {
 	case isPermanent:
-		return Fatal.because("the image is unusable: %s", describe(err)).withFix(fixSource)
+		return Failed.Because("The image is unusable: %s.", describe(err)).WithFix(fixSource)
 	case err != nil:
 		return notFetched(describe(err))
 	case max(found.Size, found.PackedSize) > sizeOf(disk).Value():
 		return tooLarge(disk)
 	case isUntrusted:
-		return Doubtful.because("the image's server is not trusted on this machine, so the importer may refuse it too: %s", describe(distrust)).
-			withFix("name a ConfigMap with its CA in rootDisk.source.http.certConfigMap")
+		return doubtful("The image's server is not trusted on this machine, so the importer may refuse it too: %s.", describe(distrust)).
+			WithFix("name a ConfigMap with its CA in rootDisk.source.http.certConfigMap")
 	default:
-		return Fine.because("the image can be downloaded from this machine")
+		return Passed.Because("The image can be downloaded from this machine.")
 	}
 }
 
 func notFetched(cause string) Result {
-	return Unchecked.because("%s was not checked: %s", sourceField, cause).withFix("check the image's address yourself; kubevirt-redfish status shows a failed import")
+	return NotChecked.Because("The source of rootDisk was not checked: %s.", cause).WithFix("check the image's address yourself; kubevirt-redfish status shows a failed import")
 }
 
 // describe makes an error fit into a reason. It may quote a URL with a key, and text from the image's server.

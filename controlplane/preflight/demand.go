@@ -1,0 +1,135 @@
+package preflight
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+)
+
+const (
+	countVMs         corev1.ResourceName = "count/virtualmachines.kubevirt.io"
+	countVMIs        corev1.ResourceName = "count/virtualmachineinstances.kubevirt.io"
+	countDataVolumes corev1.ResourceName = "count/datavolumes.cdi.kubevirt.io"
+
+	// stateSize is the size of the PVC for a VM's EFI variables.
+	stateSize = 10 * mebibyte
+)
+
+// demand is what the members need of a quota, beyond what they use now.
+type demand struct {
+	// steady has the disks' own claims. They are all created before CDI has finished one.
+	steady quota.Amounts
+	// oneAtATime adds the temporary claims of the largest disk, and allAtOnce everything that may be needed for a while.
+	oneAtATime, allAtOnce quota.Amounts
+	// withISO is oneAtATime with the import of one ISO. It is nil unless that is certain to be needed.
+	withISO quota.Amounts
+	freed   quota.Amounts
+}
+
+// demand includes the other control planes that are checked in the namespace.
+func (f *Facts) demand() demand {
+	storage := f.cluster.storage()
+	var steady, passing quota.Amounts
+	for _, each := range append([]*Facts{f}, f.together...) {
+		if each.plane.Namespace != f.plane.Namespace || each.invalid != nil {
+			continue
+		}
+		steady = steady.Plus(1, each.steadyUsage())
+		passing = passing.Plus(1, each.installUsage())
+		for _, disk := range each.newDisks() {
+			_, possible := storage.Temporary(disk)
+			steady = steady.Plus(1, storage.Resolve(disk.Spec.Storage).Usage())
+			passing = passing.Plus(1, possible)
+		}
+	}
+	disks := f.newDisks()
+	d := demand{steady: steady, oneAtATime: steady.Plus(1, f.largestTemporary(disks)), allAtOnce: steady.Plus(1, passing), freed: f.freed()}
+	if f.needsISO() {
+		d.withISO = steady.Plus(1, f.isoUsage()).Plus(1, f.largestTemporary(append(disks, f.isoVolume())))
+	}
+	return d
+}
+
+// largestTemporary returns the room in which CDI can finish the volumes one after the other.
+func (f *Facts) largestTemporary(volumes []*cdiv1.DataVolume) quota.Amounts {
+	largest := quota.Amounts{}
+	for _, volume := range volumes {
+		certain, _ := f.cluster.storage().Temporary(volume)
+		for name, amount := range certain {
+			largest[name] = max(largest[name], amount)
+		}
+	}
+	return largest
+}
+
+// steadyUsage returns the quota that the members need beyond their current usage, apart from the claims of their disks.
+func (f *Facts) steadyUsage() quota.Amounts {
+	usage := quota.Amounts{}.Plus(len(f.starting()), runningUsage(f.launcher().Resources()))
+	for _, vm := range f.starting() {
+		if f.existingVM(vm.Name) == nil {
+			usage[countVMs]++
+		}
+	}
+	for i := range f.pods {
+		if f.replacement == nil && !capacity.IsFinished(&f.pods[i]) { // in a replacement, the other members keep their pods
+			usage = usage.Plus(-1, runningUsage(capacity.ResourcesOf(&f.pods[i])))
+		}
+	}
+	for _, d := range f.disks() {
+		usage[countDataVolumes] += int64(d.missing)
+	}
+	if state := f.efiState(); state.class != nil {
+		usage = usage.Plus(state.missing, quota.Claim(state.class.Name, stateSize))
+	}
+	return usage
+}
+
+// runningUsage is that of a VMI and its pod.
+func runningUsage(pod capacity.Resources) quota.Amounts {
+	return pod.Usage().Plus(1, quota.Amounts{countVMIs: 1})
+}
+
+// installUsage assumes that all imports run at once. Each has a pod. Members from an image need one for each new disk.
+func (f *Facts) installUsage() quota.Amounts {
+	importer := f.importer().Usage()
+	_, temporary := f.cluster.storage().Temporary(f.isoVolume())
+	usage := quota.Amounts{}.Plus(f.countInstallations(), f.isoUsage().Plus(1, temporary).Plus(1, importer))
+	if member.HasImage(f.plane) {
+		usage = usage.Plus(len(f.newDisks()), importer)
+	}
+	return usage
+}
+
+// freed returns the usage of what a replacement deletes first, and of the claims that exist of unfinished disks, which
+// the demand counts again.
+func (f *Facts) freed() (usage quota.Amounts) {
+	var unfinished []*corev1.PersistentVolumeClaim
+	for _, disk := range f.newDisks() {
+		if claim := f.findPVC(disk.Name); claim != nil {
+			unfinished = append(unfinished, claim)
+		}
+	}
+	for i := range f.pvcs {
+		claim := &f.pvcs[i]
+		isPartOf := func(disk *corev1.PersistentVolumeClaim) bool {
+			return claim == disk || quota.IsTemporaryOf(claim, disk)
+		}
+		if slices.ContainsFunc(unfinished, isPartOf) {
+			usage = usage.Plus(1, claimUsage(claim))
+		}
+	}
+	if f.replacement != nil {
+		usage = usage.Plus(1, f.replacement.freed)
+	}
+	return usage
+}
+
+func claimUsage(claim *corev1.PersistentVolumeClaim) quota.Amounts {
+	return quota.Claim(ptr.Deref(claim.Spec.StorageClassName, ""), claim.Spec.Resources.Requests.Storage().Value())
+}
