@@ -187,9 +187,9 @@ func TestAStoppedControllerIsReported(t *testing.T) {
 			return c.eviction
 		}
 		cluster := fake.NewClientBuilder().WithObjects(lease).WithIndex(lease, "metadata.name", byName)
-		p := Prober{Client: cluster.WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: evict}).Build()}
+		api := cluster.WithInterceptorFuncs(interceptor.Funcs{SubResourceCreate: evict}).Build()
 		var got preflight.Status
-		for _, result := range p.checkController(t.Context()) {
+		for _, result := range preflight.CheckController(t.Context(), api) {
 			got = result.Status
 		}
 		require.Equal(t, c.want, got, name)
