@@ -65,3 +65,13 @@ func TestObjectsInTheFileCountAsApplied(t *testing.T) {
 	require.EqualValues(t, 9, quotas.Items[0].Spec.Hard.Pods().Value())
 	require.EqualValues(t, 2, quotas.Items[0].Status.Used.Pods().Value())
 }
+
+func TestNamespaceInTheFileAddsItsLabels(t *testing.T) {
+	manifest, err := parse(bundle + "---\n{apiVersion: v1, kind: Namespace, metadata: {name: site, labels: {added: a}}}")
+	require.NoError(t, err)
+	stored := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "site", Labels: map[string]string{"kept": "b"}}}
+	c, _ := withPending(fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(stored).Build(), manifest.Others, "site")
+	var applied corev1.Namespace
+	require.NoError(t, c.Get(t.Context(), client.ObjectKeyFromObject(stored), &applied))
+	require.Equal(t, map[string]string{"added": "a", "kept": "b"}, applied.Labels)
+}
