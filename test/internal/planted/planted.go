@@ -44,7 +44,7 @@ type Case struct {
 	// Event matches one in the namespace. It is for a cause that status takes from the controller's own preflight.
 	Event string
 
-	// NotForReplace says why the fault cannot be planted in a control plane that runs. It is empty if it can.
+	// NotForReplace says why the fault cannot be planted in a control plane that runs in the ordinary lab. It is empty if it can.
 	NotForReplace string
 	// PeerStorage is what the disks of the members after the first take of the quota.
 	PeerStorage string
@@ -154,6 +154,7 @@ var Cases = map[string]Case{
 	"registry without docker://": {
 		Fields: []string{"rootDisk.source.registry.url"}, Spec: source("registry: {url: registry.invalid/os}"),
 		Verdict: "Failed +image: .*Illegal registry source URL scheme", Cause: "Illegal registry source URL scheme",
+		NotForReplace: "the ordinary lab lacks CDI's webhook",
 	},
 	"image stream": {
 		Fields: []string{"rootDisk.source.registry.imageStream"}, Spec: source("registry: {imageStream: absent, pullMethod: node}"),
