@@ -122,6 +122,7 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		},
 	}
 	if f.installer.HasImage() {
+		o.ISOSize = func(ctx context.Context) (int64, error) { return f.installer.Size(ctx, cmd, c) }
 		o.CheckBoot = func(ctx context.Context, m vm.MemberKey) (string, error) { return f.installer.Check(ctx, cmd, c, m) }
 		o.Eject = func(ctx context.Context, m vm.MemberKey) error { return f.installer.Eject(ctx, cmd, c, m) }
 		o.Boot = func(ctx context.Context, m vm.MemberKey) error {

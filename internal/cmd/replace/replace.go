@@ -20,7 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
-// Options configures [Run]. Only Target, Boot, CheckBoot, Eject and the booleans are optional.
+// Options configures [Run]. Target, the booleans and the functions that concern an image are optional.
 type Options struct {
 	Namespace string
 	// Members names VMs of one control plane. Several need Target.
@@ -40,6 +40,8 @@ type Options struct {
 	// CheckBoot runs before the old VM is deleted, and fails if Boot would. It returns a warning if the user has chosen to
 	// go without a check that could not be made.
 	CheckBoot func(context.Context, vm.MemberKey) (unchecked string, err error)
+	// ISOSize returns the size of that image in bytes, or 0 if it is unknown. If it is nil, no room is required for one.
+	ISOSize func(context.Context) (int64, error)
 	// Eject removes that image, once Target has shown that the member has joined.
 	Eject func(context.Context, vm.MemberKey) error
 	// Timeout applies to each member, and starts after the confirmation.
