@@ -174,7 +174,7 @@ func TestFailuresThatLetTheNewVMStartAreWarnings(t *testing.T) {
 func TestSecretThatMembersShareCountsForTheOneThatIsReplaced(t *testing.T) {
 	inCluster(t, func(o *quorum.Objects) { o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"shared"}} }, func(_ *testing.T, c *cluster) {
 		o := c.options()
-		o.Member.Name = "prod-2"
+		o.Members = []string{"prod-2"}
 		c.requireRefusal(o, "Member prod-2 cannot start")
 	})
 }
