@@ -136,7 +136,7 @@ func (c *targetCluster) join() {
 	switch i := slices.IndexFunc(c.etcd, func(e *etcdMember) bool { return e.vm == machine.UID }); {
 	case i < 0 && c.joinSteps >= 1:
 		c.uids++
-		c.etcd = append(c.etcd, &etcdMember{ID: 0x1000 + uint64(c.uids), IsLearner: true, vm: machine.UID}) //nolint:gosec // a small counter
+		c.etcd = append(c.etcd, &etcdMember{ID: 0x1000 + uint64(c.uids), IsLearner: true, vm: machine.UID})
 	case i < 0:
 	case c.etcd[i].Name == "" && c.joinSteps >= 2:
 		c.etcd[i].Name, c.etcd[i].ClientURLs = machine.Name, clientURLs(machine.Name)
@@ -220,7 +220,7 @@ func (c *targetCluster) removeMember(id string) error {
 // options replaces these members from an ISO.
 func (c *targetCluster) options(members ...string) Options {
 	o := c.cluster.options()
-	o.Members, o.LeftEtcd, o.Timeout = members, false, 5*time.Minute
+	o.Members, o.LeftEtcd, o.Timeout = members, false, 2*time.Minute
 	o.Eject = func(_ context.Context, m vm.MemberKey) error {
 		require.Contains(c.t, c.voters(), m.Name)
 		return c.wrote("eject "+m.Name, nil)
