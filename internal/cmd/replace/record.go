@@ -24,3 +24,9 @@ func saveRecord(ctx context.Context, c client.Client, plane *v1alpha1.Virtualize
 		metav1.SetMetaDataAnnotation(&plane.ObjectMeta, markers.Replacing, string(text))
 	})
 }
+
+func (r *replacement) advance(ctx context.Context, s *state, to member.Stage) error {
+	next := *s.stored
+	next.Stage = to
+	return saveRecord(ctx, r.client, s.Plane, next)
+}

@@ -125,8 +125,9 @@ func (r *replacement) key() vm.MemberKey {
 
 // describeNextRun tells the user how to go on after a failure.
 func (r *replacement) describeNextRun() string {
+	isInstalling := r.record.Stage == member.StageCreated || r.record.Stage == member.StageBooted
 	switch {
-	case r.record.Stage == member.StageDeleting || r.record.Stage == member.StageJoined:
+	case !isInstalling:
 		return "run the command again to resume"
 	case r.record.Again:
 		plane := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: r.plane}}
