@@ -196,6 +196,7 @@ test-lab-pool: ## have Ironic run the example pool of workers, and Ironic and fe
 	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root LAB=1 $(TEST) -run ^TestLab ./test/clients $(ARGS)
 
 HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
+ETCDCTL = $(CURDIR)/test/internal/targetcluster/etcdctl.sh
 
 .PHONY: test-target
 test-target: ## run the next two suites, one after the other
@@ -203,9 +204,10 @@ test-target: ## run the next two suites, one after the other
 	$(MAKE) test-target-guests
 
 .PHONY: test-target-processes
-test-target-processes: ## test the health checks against faults of real etcd members and API servers (downloads HAProxy on Debian 12)
+test-target-processes: ## test the health checks and replace against real etcd members and API servers (downloads HAProxy and etcdctl on Debian 12)
 	'$(HAPROXY)' -v >/dev/null
-	LAB=1 HAPROXY='$(HAPROXY)' $(TEST) -v -run ^TestRealTarget ./test/controlplane $(ARGS)
+	'$(ETCDCTL)' version >/dev/null
+	LAB=1 HAPROXY='$(HAPROXY)' ETCDCTL='$(ETCDCTL)' $(TEST) -v -run ^TestRealTarget ./test/controlplane $(ARGS)
 
 .PHONY: test-target-guests
 test-target-guests: ## drain, update and repair a kubeadm cluster on real guests (needs root and micromamba)

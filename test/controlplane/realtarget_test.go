@@ -32,14 +32,20 @@ type realTarget struct {
 	history *kubectl
 }
 
+func targetPrograms(t *testing.T) targetcluster.Programs {
+	t.Helper()
+	programs := targetcluster.Programs{HAProxy: os.Getenv("HAPROXY"), Etcdctl: os.Getenv("ETCDCTL")}
+	if programs.HAProxy == "" || programs.Etcdctl == "" {
+		t.Skip("needs HAProxy and etcdctl: make test-target-processes")
+	}
+	return programs
+}
+
 func connectRealTarget(t *testing.T, nodes ...targetcluster.Node) realTarget {
 	t.Helper()
-	haproxy := os.Getenv("HAPROXY")
-	if haproxy == "" {
-		t.Skip("needs HAProxy: make test-target-processes")
-	}
+	programs := targetPrograms(t)
 	r := realTarget{plane: newEnv(t).createHealthyPlane("cp")}
-	r.cluster = targetcluster.Start(t, haproxy, nodes...)
+	r.cluster = targetcluster.Start(t, programs, nodes...)
 	r.history = r.kubectl("get", "vcp/cp", "--watch", "-o", `jsonpath={.status.conditions[?(@.type=="Available")].reason}: {.status.members[*].phase}{"\n"}`)
 	r.waitOutput(r.history, "Healthy:")
 	t.Cleanup(func() {

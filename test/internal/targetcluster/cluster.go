@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -17,36 +18,53 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
+// Programs are the paths of what the lab does not build.
+type Programs struct{ HAProxy, Etcdctl string }
+
 // Cluster is a running target cluster. Its processes belong to the test that started it, also those that a subtest restarts.
 type Cluster struct {
 	Members []*Member
 	// Kubeconfig is the path of the administrator's kubeconfig, which leads to the balancer.
 	Kubeconfig string
 
-	t                testing.TB
-	haproxy, address string
-	balancer         *harness.Process
-	token            string
+	t        testing.TB
+	programs Programs
+	address  string
+	execHook atomic.Pointer[ExecHook]
+	balancer *harness.Process
+	token    string
 	// The API servers share a self-signed certificate, whose key also signs the tokens of service accounts.
 	certificate, key []byte
+	// etcd has another one for the URLs that it advertises, and requires it of their clients. These are paths.
+	etcdCertificate, etcdKey string
 }
 
-// Start runs a member for each node until the test ends. haproxy is the path of that program.
-func Start(t testing.TB, haproxy string, nodes ...Node) *Cluster {
+// Start runs a member for each node until the test ends.
+func Start(t testing.TB, programs Programs, nodes ...Node) *Cluster {
 	t.Helper()
-	c := &Cluster{t: t, haproxy: haproxy, address: harness.FreeAddress(t), token: rand.Text()}
-	c.certificate, c.key = pki.SelfSigned(t, &x509.Certificate{
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(0, 0, 1),
-	})
-	c.Kubeconfig = c.kubeconfigFor(c.address)
-	for _, node := range nodes {
-		c.Members = append(c.Members, newMember(c, node.Name))
-	}
-	c.Repair(t)
+	c := &Cluster{t: t, programs: programs, address: harness.FreeAddress(t), token: rand.Text()}
+	c.InterceptExec(func(_ []string, run func() error) error { return run() })
+	hosts := []net.IP{net.IPv4(127, 0, 0, 1)}
 	for i, node := range nodes {
-		c.Members[i].startKubelet(node)
+		host := net.IPv4(127, 0, 0, byte(2+i))
+		hosts = append(hosts, host)
+		c.Members = append(c.Members, newMember(c, node, host.String()))
+	}
+	c.createCertificates(hosts)
+	c.Kubeconfig = c.kubeconfigFor(c.address)
+	c.Repair(t)
+	for _, m := range c.Members {
+		m.startKubelet(t)
 	}
 	return c
+}
+
+func (c *Cluster) createCertificates(hosts []net.IP) {
+	template := &x509.Certificate{IPAddresses: hosts, NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().AddDate(0, 0, 1)}
+	c.certificate, c.key = pki.SelfSigned(c.t, template)
+	certificate, key := pki.SelfSigned(c.t, template)
+	c.etcdCertificate = harness.File(c.t, string(certificate))
+	c.etcdKey = harness.File(c.t, string(key))
 }
 
 // Repair starts every process that does not run, and waits until all API servers are ready.
@@ -69,7 +87,7 @@ func (c *Cluster) startBalancer() {
 	for _, m := range c.Members {
 		apiServers = append(apiServers, m.apiAddress)
 	}
-	c.balancer = StartBalancer(c.t, c.haproxy, c.address, apiServers)
+	c.balancer = StartBalancer(c.t, c.programs.HAProxy, c.address, apiServers)
 }
 
 // StopBalancer kills HAProxy.
@@ -84,6 +102,9 @@ func (c *Cluster) ControllerManagerLeader(t testing.TB) *Member {
 	require.GreaterOrEqual(t, i, 0, "the holder %q is no member", holder)
 	return c.Members[i]
 }
+
+// API returns the administrator's client, which uses the balancer.
+func (c *Cluster) API() harness.Client { return c.client(c.address) }
 
 func (c *Cluster) isReady(t testing.TB, address string) bool {
 	return c.client(address).Try(t, "GET /readyz", nil).Status == http.StatusOK

@@ -41,7 +41,17 @@ func (m *Member) RemoveFromEtcd(t testing.TB) {
 func (m *Member) JoinAsLearner(t testing.TB) {
 	t.Helper()
 	m.Etcd.Kill()
+	m.addLearner(t)
+	m.startEmptyEtcd()
+}
+
+func (m *Member) addLearner(t testing.TB) {
+	t.Helper()
+	require.Zero(t, m.Others()[0].EtcdMembers(t)[m.Name], "etcd still lists %s", m.Name)
 	m.Others()[0].call(t, "cluster/member/add", object{"peerURLs": []string{m.peerURL}, "isLearner": true})
+}
+
+func (m *Member) startEmptyEtcd() {
 	m.dataDir = m.cluster.t.TempDir()
 	m.startEtcd("existing")
 }
@@ -63,13 +73,32 @@ func (m *Member) RaiseSpaceAlarm(t testing.TB) (disarm func()) {
 	return func() { set("DEACTIVATE") }
 }
 
-// id asks another member, so that it works for a dead one too.
-func (m *Member) id(t testing.TB) any {
+// EtcdMember is an entry of etcd's member list.
+type EtcdMember struct {
+	// ID is decimal.
+	ID        string
+	IsLearner bool
+}
+
+// EtcdMembers returns the member list that this member's etcd has, by the names of the cluster's members. It needs no quorum.
+func (m *Member) EtcdMembers(t testing.TB) map[string]EtcdMember {
 	t.Helper()
-	members := m.Others()[0].call(t, "cluster/member/list", object{})["members"].([]any)
-	i := slices.IndexFunc(members, func(listed any) bool { return listed.(object)["peerURLs"].([]any)[0] == m.peerURL })
-	require.NotEqual(t, -1, i, "%s is not in etcd", m.Name)
-	return members[i].(object)["ID"]
+	members := map[string]EtcdMember{}
+	for _, entry := range m.call(t, "cluster/member/list", object{})["members"].([]any) {
+		listed := entry.(object)
+		// An entry has no name until its etcd has started.
+		i := slices.IndexFunc(m.cluster.Members, func(peer *Member) bool { return peer.peerURL == listed["peerURLs"].([]any)[0] })
+		members[m.cluster.Members[i].Name] = EtcdMember{ID: listed["ID"].(string), IsLearner: listed["isLearner"] == true}
+	}
+	return members
+}
+
+// id asks another member, so that it works for a dead one too.
+func (m *Member) id(t testing.TB) string {
+	t.Helper()
+	id := m.Others()[0].EtcdMembers(t)[m.Name].ID
+	require.NotEmpty(t, id, "%s is not in etcd", m.Name)
+	return id
 }
 
 // call repeats a request until it succeeds. etcd refuses to change its members for some seconds after one has connected.

@@ -22,6 +22,8 @@ type Node struct {
 	JoinsLater bool
 
 	Name string
+	// SystemUUID is the firmware UUID of its machine. It may be empty.
+	SystemUUID string
 	// UsesBalancer is how kubeadm sets a kubelet up before 1.33. Since then it uses its own API server.
 	UsesBalancer bool
 	// ClockOffset is added to the timestamps that it writes.
@@ -46,8 +48,12 @@ const (
 	nodeLeases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 	systemPods = "/api/v1/namespaces/kube-system/pods"
 
-	mirrorPod = `{"metadata": {"name": "etcd-%s", "labels": {"component": "etcd"}, "annotations": {"kubernetes.io/config.mirror": "1"}},
-	  "spec": {"nodeName": %[1]q, "containers": [{"name": "etcd", "image": "etcd", "readinessProbe": {"httpGet": {"path": "/readyz", "port": 2381}}}]}}`
+	nodeObject = `{"metadata": {"name": %q}, "status": {"nodeInfo": {"systemUUID": %q},
+	  "addresses": [{"type": "InternalIP", "address": %q}], "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}`
+	mirrorPod = `{"metadata": {"name": "etcd-%s", "labels": {"component": "etcd"},
+	    "annotations": {"kubernetes.io/config.mirror": "1", "kubeadm.kubernetes.io/etcd.advertise-client-urls": %q}},
+	  "spec": {"nodeName": %[1]q, "containers": [{"name": "etcd", "image": "etcd", "readinessProbe": {"httpGet": {"path": "/readyz", "port": 2381}},
+	    "command": ["etcd", "--name=%[1]s", "--trusted-ca-file=%[3]s", "--peer-cert-file=%[3]s", "--peer-key-file=%[4]s"]}]}}`
 )
 
 // kubelet writes what a real one would about its node and etcd pod, by the same route and at the same intervals.
@@ -57,32 +63,51 @@ type kubelet struct {
 	failedProbes atomic.Int64
 }
 
-func (m *Member) startKubelet(node Node) {
-	t := m.cluster.t
+func (m *Member) startKubelet(t testing.TB) {
+	t.Helper()
 	address := m.apiAddress
-	if node.UsesBalancer {
+	if m.node.UsesBalancer {
 		address = m.cluster.address
 	}
-	node.LeaseDuration = cmp.Or(node.LeaseDuration, leaseDuration)
-	k := &kubelet{Node: node, api: m.cluster.client(address).KeepAlive(t), etcd: m.etcd()}
-	k.api.Must(t, "POST /api/v1/nodes", object{"metadata": object{"name": k.Name}})
-	if !node.JoinsLater {
+	owner := m.cluster.t
+	k := &kubelet{Node: m.node, api: m.cluster.client(address).KeepAlive(owner), etcd: m.etcd()}
+	k.LeaseDuration = cmp.Or(k.LeaseDuration, leaseDuration)
+	ctx, cancel := context.WithCancel(owner.Context())
+	var loops sync.WaitGroup
+	m.stopKubelet = func() { cancel(); loops.Wait() }
+	owner.Cleanup(m.stopKubelet)
+
+	k.api.Must(t, "POST /api/v1/nodes", harness.Raw(fmt.Sprintf(nodeObject, k.Name, k.SystemUUID, m.host, m.serveExec(ctx))))
+	if !k.JoinsLater {
 		m.LabelNode(t)
 	}
+	k.api.Do(t, "DELETE "+nodeLeases+"/"+k.Name, nil) // no garbage collector has deleted that of an earlier Node
 	k.api.Must(t, "POST "+nodeLeases, object{"metadata": object{"name": k.Name}, "spec": object{"leaseDurationSeconds": k.LeaseDuration.Seconds()}})
-	k.api.Must(t, "POST "+systemPods, harness.Raw(fmt.Sprintf(mirrorPod, k.Name)))
+	m.DeleteEtcdPod(t)
+	m.CreateEtcdPod(t)
 
-	var loops sync.WaitGroup
-	t.Cleanup(loops.Wait)
-	loops.Go(func() { wait.JitterUntilWithContext(t.Context(), k.renewLease, k.LeaseDuration/4, leaseJitter, true) })
-	loops.Go(func() { wait.UntilWithContext(t.Context(), k.probeEtcd, probeInterval) })
-	loops.Go(func() { wait.UntilWithContext(t.Context(), k.reportStatus, statusInterval) })
+	loops.Go(func() { wait.JitterUntilWithContext(ctx, k.renewLease, k.LeaseDuration/4, leaseJitter, true) })
+	loops.Go(func() { wait.UntilWithContext(ctx, k.probeEtcd, probeInterval) })
+	loops.Go(func() { wait.UntilWithContext(ctx, k.reportStatus, statusInterval) })
+}
+
+// CreateEtcdPod creates the mirror pod of the member's etcd.
+func (m *Member) CreateEtcdPod(t testing.TB) {
+	t.Helper()
+	c := m.cluster
+	c.API().Must(t, "POST "+systemPods, harness.Raw(fmt.Sprintf(mirrorPod, m.Name, m.advertisedURL, c.etcdCertificate, c.etcdKey)))
+}
+
+// DeleteEtcdPod deletes that pod, if it exists. etcd goes on running, as it does in a distribution without such pods.
+func (m *Member) DeleteEtcdPod(t testing.TB) {
+	t.Helper()
+	m.cluster.API().Do(t, "DELETE "+systemPods+"/etcd-"+m.Name+"?gracePeriodSeconds=0", nil)
 }
 
 // LabelNode gives the member's Node the role control-plane.
 func (m *Member) LabelNode(t testing.TB) {
 	t.Helper()
-	api := m.cluster.client(m.apiAddress).With(http.Header{"Content-Type": {"application/merge-patch+json"}})
+	api := m.cluster.API().With(http.Header{"Content-Type": {"application/merge-patch+json"}})
 	api.Must(t, "PATCH /api/v1/nodes/"+m.Name, object{"metadata": object{"labels": object{"node-role.kubernetes.io/control-plane": ""}}})
 }
 
@@ -116,7 +141,9 @@ func (k *kubelet) probeEtcd(ctx context.Context) {
 func (k *kubelet) etcdIsReady() bool { return k.failedProbes.Load() < probeThreshold }
 
 func (k *kubelet) reportStatus(ctx context.Context) {
-	k.patch(ctx, systemPods+"/etcd-"+k.Name+"/status", readyStatus(k.etcdIsReady()))
+	pod := readyStatus(k.etcdIsReady())
+	pod["status"].(object)["phase"] = "Running"
+	k.patch(ctx, systemPods+"/etcd-"+k.Name+"/status", pod)
 	k.patch(ctx, "/api/v1/nodes/"+k.Name+"/status", readyStatus(true))
 }
 

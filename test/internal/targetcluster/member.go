@@ -1,6 +1,7 @@
 package targetcluster
 
 import (
+	"net"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,17 +18,28 @@ type Member struct {
 	Etcd, APIServer   *harness.Process
 	controllerManager *harness.Process
 
-	cluster                      *Cluster
-	apiAddress, etcdURL, peerURL string
-	dataDir                      string
+	cluster          *Cluster
+	node             Node
+	stopKubelet      func()
+	host, apiAddress string
+	// The API server and the tests use etcdURL, which needs no certificate. The etcd pod shows only advertisedURL.
+	etcdURL, advertisedURL, peerURL string
+	dataDir                         string
 }
 
-func newMember(c *Cluster, name string) *Member {
+func newMember(c *Cluster, node Node, host string) *Member {
+	freeAddress := func() string {
+		_, port, _ := strings.Cut(harness.FreeAddress(c.t), ":")
+		return net.JoinHostPort(host, port)
+	}
 	return &Member{
-		Name: name, cluster: c, dataDir: c.t.TempDir(), apiAddress: harness.FreeAddress(c.t),
-		etcdURL: "http://" + harness.FreeAddress(c.t), peerURL: "http://" + harness.FreeAddress(c.t),
+		Name: node.Name, cluster: c, node: node, host: host, dataDir: c.t.TempDir(), apiAddress: freeAddress(),
+		etcdURL: "http://" + freeAddress(), advertisedURL: "https://" + freeAddress(), peerURL: "http://" + freeAddress(),
 	}
 }
+
+// Kubeconfig returns the path of an administrator's kubeconfig that leads to the member's own API server.
+func (m *Member) Kubeconfig() string { return m.cluster.kubeconfigFor(m.apiAddress) }
 
 // Others returns the rest of the cluster.
 func (m *Member) Others() []*Member {
@@ -49,12 +61,14 @@ func (m *Member) startProcesses() {
 }
 
 func (m *Member) startEtcd(clusterState string) {
+	c := m.cluster
 	var peers []string
-	for _, peer := range m.cluster.Members {
+	for _, peer := range c.Members {
 		peers = append(peers, peer.Name+"="+peer.peerURL)
 	}
 	m.Etcd = m.start("etcd", "--name="+m.Name, "--data-dir="+m.dataDir, "--unsafe-no-fsync", "--log-level=error",
-		"--listen-client-urls="+m.etcdURL, "--advertise-client-urls="+m.etcdURL,
+		"--listen-client-urls="+m.etcdURL+","+m.advertisedURL, "--advertise-client-urls="+m.advertisedURL,
+		"--client-cert-auth", "--trusted-ca-file="+c.etcdCertificate, "--cert-file="+c.etcdCertificate, "--key-file="+c.etcdKey,
 		"--listen-peer-urls="+m.peerURL, "--initial-advertise-peer-urls="+m.peerURL,
 		"--initial-cluster="+strings.Join(peers, ","), "--initial-cluster-state="+clusterState)
 }
@@ -74,7 +88,7 @@ func (m *Member) startAPIServer() {
 
 func (m *Member) startControllerManager() {
 	c := m.cluster
-	m.controllerManager = m.start("kube-controller-manager", "--kubeconfig="+c.kubeconfigFor(m.apiAddress), "--secure-port=0",
+	m.controllerManager = m.start("kube-controller-manager", "--kubeconfig="+m.Kubeconfig(), "--secure-port=0",
 		"--controllers=nodelifecycle,serviceaccount-token", "--service-account-private-key-file="+harness.File(c.t, string(c.key)))
 }
 
