@@ -1,0 +1,140 @@
+package controlplane
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"k8s.io/client-go/rest"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+)
+
+// writeInterceptor sees each write of a command to the two clusters, to etcd's membership and to the BMC server. It can kill the
+// command just before a write that it has not seen yet, and in a later run just after that write, before the response.
+type writeInterceptor struct {
+	// log has a line for each write that has succeeded.
+	log harness.Log
+
+	mutex  sync.Mutex
+	victim *harness.Process
+	// kills counts by write: 1 after the kill before it, and 2 after the kill that follows it.
+	kills map[writeKey]int
+	// spares, if set, can call off a kill after a write.
+	spares func() bool
+}
+
+// writeKey identifies a write. It has no details that change from one attempt to the next.
+type writeKey struct{ request, body string }
+
+var (
+	changingDetails = regexp.MustCompile(`"resourceVersion":"\d+"|\d{4}-\d\d-\d\dT[\d:.]+Z`)
+	storesNothing   = regexp.MustCompile(`reviews$|/exec$|/Sessions\b`)
+)
+
+// startVictim holds all writes back until it knows the process to kill.
+func (i *writeInterceptor) startVictim(start func() *harness.Process) *harness.Process {
+	i.mutex.Lock()
+	defer i.mutex.Unlock()
+	if i.kills == nil {
+		i.kills = map[writeKey]int{}
+	}
+	i.victim = start()
+	return i.victim
+}
+
+// intercept calls perform, unless it kills the command first.
+func (i *writeInterceptor) intercept(w writeKey, perform func() (succeeded bool)) {
+	i.mutex.Lock()
+	defer i.mutex.Unlock()
+	isArmed := i.victim != nil && !i.victim.HasExited()
+	if isArmed && i.kills[w] == 0 {
+		i.kills[w]++
+		i.victim.Kill()
+		return
+	}
+	if !perform() {
+		return
+	}
+	_, _ = fmt.Fprintln(&i.log, w.request)
+	isSpared := i.spares != nil && i.spares()
+	if isArmed && i.kills[w] == 1 && !isSpared {
+		i.kills[w]++
+		i.victim.Kill()
+	}
+}
+
+// killedAround returns the requests before and after which the command was killed.
+func (i *writeInterceptor) killedAround() (requests []string) {
+	i.mutex.Lock()
+	defer i.mutex.Unlock()
+	for w, kills := range i.kills {
+		if kills == 2 {
+			requests = append(requests, w.request)
+		}
+	}
+	return requests
+}
+
+// interceptExec takes every command for a write, except the two that are known to read.
+func (i *writeInterceptor) interceptExec(command []string, run func() error) (err error) {
+	words := slices.DeleteFunc(slices.Clone(command), func(word string) bool { return strings.HasPrefix(word, "--") })
+	request := strings.Join(words, " ")
+	if request == "etcdctl member list" || request == "etcdctl endpoint health" {
+		return run()
+	}
+	i.intercept(writeKey{request: request}, func() bool {
+		err = run()
+		return err == nil
+	})
+	return err
+}
+
+func (i *writeInterceptor) proxy(t testing.TB, server *rest.Config) http.Handler {
+	proxy := harness.APIProxy(t, server)
+	// The command must see a broken connection as it would without the proxy.
+	proxy.ErrorHandler = func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet || r.URL.Query().Has("dryRun") || storesNothing.MatchString(r.URL.Path) {
+			proxy.ServeHTTP(w, r)
+			return
+		}
+		body, _ := io.ReadAll(r.Body)
+		r.Body = io.NopCloser(bytes.NewReader(body))
+		held := httptest.NewRecorder()
+		i.intercept(writeKey{r.Method + " " + r.URL.Path, changingDetails.ReplaceAllString(string(body), "")}, func() bool {
+			proxy.ServeHTTP(held, r)
+			return held.Code < http.StatusMultipleChoices
+		})
+		for name, values := range held.Header() {
+			w.Header()[name] = values
+		}
+		w.WriteHeader(held.Code)
+		_, _ = held.Body.WriteTo(w)
+	})
+}
+
+// proxyKubeconfig returns the path of a kubeconfig that leads through the interceptor.
+func (i *writeInterceptor) proxyKubeconfig(t testing.TB, kubeconfig string) string {
+	t.Helper()
+	config, err := harness.ReadKubeconfig(kubeconfig)
+	require.NoError(t, err)
+	config.NextProtos = []string{"http/1.1"} // for the upgrade of an exec
+	return harness.KubeconfigFile(t, &rest.Config{Host: harness.Serve(t, i.proxy(t, config)).URL})
+}
+
+// proxyBMC returns a URL that leads through the interceptor.
+func (i *writeInterceptor) proxyBMC(t testing.TB, url string) string {
+	t.Helper()
+	server := harness.NewServer(t, i.proxy(t, &rest.Config{Host: url, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}))
+	server.StartTLS()
+	return server.URL
+}
