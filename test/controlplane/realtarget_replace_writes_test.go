@@ -2,6 +2,7 @@ package controlplane
 
 import (
 	"bytes"
+	"encoding/pem"
 	"fmt"
 	"io"
 	"net/http"
@@ -38,6 +39,8 @@ type writeKey struct{ request, body string }
 var (
 	changingDetails = regexp.MustCompile(`"resourceVersion":"\d+"|\d{4}-\d\d-\d\dT[\d:.]+Z`)
 	storesNothing   = regexp.MustCompile(`reviews$|/exec$|/Sessions\b`)
+	// A deletion has its options in the body, as JSON or as protobuf. So has a Redfish action.
+	dryRunOption = regexp.MustCompile(`"dryRun":\["All"\]|\x2a\x03All|"DryRun":true`)
 )
 
 // startVictim holds all writes back until it knows the process to kill.
@@ -103,12 +106,13 @@ func (i *writeInterceptor) proxy(t testing.TB, server *rest.Config) http.Handler
 	// The command must see a broken connection as it would without the proxy.
 	proxy.ErrorHandler = func(http.ResponseWriter, *http.Request, error) { panic(http.ErrAbortHandler) }
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodGet || r.URL.Query().Has("dryRun") || storesNothing.MatchString(r.URL.Path) {
+		body, _ := io.ReadAll(r.Body)
+		r.Body = io.NopCloser(bytes.NewReader(body))
+		isDryRun := r.URL.Query().Has("dryRun") || dryRunOption.Match(body)
+		if r.Method == http.MethodGet || isDryRun || storesNothing.MatchString(r.URL.Path) {
 			proxy.ServeHTTP(w, r)
 			return
 		}
-		body, _ := io.ReadAll(r.Body)
-		r.Body = io.NopCloser(bytes.NewReader(body))
 		held := httptest.NewRecorder()
 		i.intercept(writeKey{r.Method + " " + r.URL.Path, changingDetails.ReplaceAllString(string(body), "")}, func() bool {
 			proxy.ServeHTTP(held, r)
@@ -128,13 +132,19 @@ func (i *writeInterceptor) proxyKubeconfig(t testing.TB, kubeconfig string) stri
 	config, err := harness.ReadKubeconfig(kubeconfig)
 	require.NoError(t, err)
 	config.NextProtos = []string{"http/1.1"} // for the upgrade of an exec
-	return harness.KubeconfigFile(t, &rest.Config{Host: harness.Serve(t, i.proxy(t, config)).URL})
+	server := i.serve(t, config)
+	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
+	return harness.KubeconfigFile(t, &rest.Config{Host: server.URL, BearerToken: config.BearerToken, TLSClientConfig: rest.TLSClientConfig{CAData: ca}})
 }
 
 // proxyBMC returns a URL that leads through the interceptor.
 func (i *writeInterceptor) proxyBMC(t testing.TB, url string) string {
 	t.Helper()
-	server := harness.NewServer(t, i.proxy(t, &rest.Config{Host: url, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}))
+	return i.serve(t, &rest.Config{Host: url, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}).URL
+}
+
+func (i *writeInterceptor) serve(t testing.TB, upstream *rest.Config) *httptest.Server {
+	server := harness.NewServer(t, i.proxy(t, upstream))
 	server.StartTLS()
-	return server.URL
+	return server
 }
