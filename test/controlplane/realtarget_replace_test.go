@@ -155,15 +155,13 @@ var replaceRefusals = []struct {
 	}},
 	{"another voter has stopped", func(k kubeadmPlane, _ targetcluster.Programs) {
 		k.cluster.Members[1].Etcd.Kill()
-		k.cluster.Members[1].APIServer.Kill()
-		k.requireRefusal("(cp-1) is unhealthy", "cp-0")
+		k.requireRefusalBeside(k.cluster.Members[1])
 	}},
 	{"another voter hangs", func(k kubeadmPlane, _ targetcluster.Programs) {
 		m := k.cluster.Members[1]
 		require.NoError(k, m.Etcd.Signal(syscall.SIGSTOP))
 		defer func() { _ = m.Etcd.Signal(syscall.SIGCONT) }()
-		m.APIServer.Kill()
-		k.requireRefusal("(cp-1) is unhealthy", "cp-0")
+		k.requireRefusalBeside(m)
 	}},
 }
 
@@ -202,6 +200,16 @@ func (k kubeadmPlane) requireRefusal(text string, args ...string) {
 		require.Contains(k, run.Log.String(), text)
 		require.Equal(k, run.Log.String(), dryRun.Log.String())
 	})
+}
+
+// requireRefusalBeside is called right after a fault of the member's etcd. It lets the cluster settle, so that both runs see the same.
+func (k kubeadmPlane) requireRefusalBeside(failed *targetcluster.Member) {
+	k.Helper()
+	failed.APIServer.Kill() // the balancer would take a while to drop it
+	for _, m := range failed.Others() {
+		k.eventually(m.Name+" accepts writes", func() bool { return m.AcceptsWrites(k) })
+	}
+	k.requireRefusal("("+failed.Name+") is unhealthy", "cp-0")
 }
 
 func (k kubeadmPlane) requireNoChange(commands func()) {
