@@ -105,8 +105,8 @@ type replacement struct {
 	bystander parts
 	// sparesLastWrite lets the run that removes the annotation live.
 	sparesLastWrite bool
-	// hasBegun is true once the command has halted or removed anything.
-	hasBegun bool
+	// hasBegun is true once a member has left etcd, and hasPaused after pauseBetweenMembers.
+	hasBegun, hasPaused bool
 }
 
 func (k kubeadmPlane) expectReplacement(names ...string) *replacement {
@@ -129,17 +129,20 @@ func (r *replacement) runWithKills(args ...string) *harness.Process {
 		return r.sparesLastWrite && err == nil && vcp.Annotations[markers.Replacing] == ""
 	}
 	for n := 1; n < maxRuns; n++ {
-		written := len(r.writes.log.String())
+		logged := len(r.writes.killLog.String())
 		run := r.writes.startVictim(func() *harness.Process { return r.startReplace(args...) })
 		joining := r.watch(run)
 		run.Kill()
-		r.Logf("run %d:\n%s%s", n, run.Text(), r.writes.log.String()[written:])
+		r.Logf("run %d:\n%s%s", n, run.Out, r.writes.killLog.String()[logged:])
 		if wasKilled := run.Exit(r) == -1; !wasKilled {
 			return run
 		}
 		r.check()
 		if joining != nil {
 			r.join(joining)
+		}
+		if !r.hasPaused && strings.Contains(run.Out.String(), r.members[0].Name+": replaced and healthy") {
+			r.pauseBetweenMembers()
 		}
 	}
 	require.Fail(r, "the command makes no progress")
@@ -180,12 +183,24 @@ func (r *replacement) join(m *replacedMember) {
 	step.Run(r)
 	r.Log("the new", m.Name, step.Result)
 	m.remaining = m.remaining[1:]
-	if !m.hasJoined() || r.allHaveJoined() {
-		return
+	if m.hasJoined() {
+		r.waitAllHealthy() // the controller gets the chance to end the replacement too early
 	}
-	// Between two members, nothing but the unfinished command holds a drain back.
+}
+
+func (r *replacement) waitAllHealthy() {
+	r.Helper()
 	r.eventually("all members are healthy", func() bool { return r.object().Status.HealthyMembers == 3 })
-	r.consistently("a drain waits for the next member", func() bool { return r.isProtected(m.Name) && r.isProtected(r.cluster.Members[bystander].Name) })
+}
+
+// pauseBetweenMembers requires that drains wait while the first member is finished and the second has not begun.
+func (r *replacement) pauseBetweenMembers() {
+	r.Helper()
+	r.waitAllHealthy()
+	r.consistently("a drain waits for the next member", func() bool {
+		return !slices.ContainsFunc(r.cluster.Members, func(m *targetcluster.Member) bool { return !r.isProtected(m.Name) })
+	})
+	r.hasPaused = true
 }
 
 func (r *replacement) allHaveJoined() bool { return r.members[len(r.members)-1].hasJoined() }
@@ -256,6 +271,7 @@ func (r *replacement) countVoters() (voters int) {
 func (r *replacement) requireFinished() {
 	r.Helper()
 	r.check()
+	require.True(r, r.hasPaused, "the command was not killed between the members")
 	var removals []string
 	for _, m := range r.members {
 		require.True(r, m.hasJoined(), "the command has not waited for %s", m.Name)

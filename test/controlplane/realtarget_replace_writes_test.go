@@ -22,8 +22,8 @@ import (
 // writeInterceptor sees each write of a command to the two clusters, to etcd's membership and to the BMC server. It can kill the
 // command just before a write that it has not seen yet, and in a later run just after that write, before the response.
 type writeInterceptor struct {
-	// log has a line for each write that has succeeded.
-	log harness.Log
+	// log has a line for each write that has succeeded, and killLog for each kill.
+	log, killLog harness.Log
 
 	mutex  sync.Mutex
 	victim *harness.Process
@@ -60,8 +60,7 @@ func (i *writeInterceptor) intercept(w writeKey, perform func() (succeeded bool)
 	defer i.mutex.Unlock()
 	isArmed := i.victim != nil && !i.victim.HasExited()
 	if isArmed && i.kills[w] == 0 {
-		i.kills[w]++
-		i.victim.Kill()
+		i.kill("before", w)
 		return
 	}
 	if !perform() {
@@ -70,9 +69,14 @@ func (i *writeInterceptor) intercept(w writeKey, perform func() (succeeded bool)
 	_, _ = fmt.Fprintln(&i.log, w.request)
 	isSpared := i.spares != nil && i.spares()
 	if isArmed && i.kills[w] == 1 && !isSpared {
-		i.kills[w]++
-		i.victim.Kill()
+		i.kill("after", w)
 	}
+}
+
+func (i *writeInterceptor) kill(when string, w writeKey) {
+	i.kills[w]++
+	_, _ = fmt.Fprintln(&i.killLog, "killed", when, w.request)
+	i.victim.Kill()
 }
 
 // killedAround returns the requests before and after which the command was killed.
