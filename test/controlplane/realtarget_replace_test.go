@@ -197,8 +197,8 @@ func (k kubeadmPlane) requireRefusal(text string, args ...string) {
 		run := k.startReplace(args...)
 		run.Finish(k, 1)
 		k.Log(run.Log)
-		require.Contains(k, run.Log.String(), text)
-		require.Equal(k, run.Log.String(), dryRun.Log.String())
+		require.Contains(k, dryRun.Log.String(), text)
+		require.Contains(k, run.Log.String(), dryRun.Log.String()) // it also names the cluster that it would change
 	})
 }
 
