@@ -5,6 +5,7 @@ import (
 	"encoding/pem"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"regexp"
@@ -122,9 +123,7 @@ func (i *writeInterceptor) proxy(t testing.TB, server *rest.Config) http.Handler
 			proxy.ServeHTTP(held, r)
 			return held.Code < http.StatusMultipleChoices
 		})
-		for name, values := range held.Header() {
-			w.Header()[name] = values
-		}
+		maps.Copy(w.Header(), held.Header())
 		w.WriteHeader(held.Code)
 		_, _ = held.Body.WriteTo(w)
 	})
