@@ -24,7 +24,7 @@ func (f *Facts) checkRoomForReplacement() Report {
 	}
 	if batch := room.Start(pod); batch.IsImpossible() {
 		nodes := cmp.Or(joinTruncated(batch.Rejections(pod)), "no nodes found")
-		return Report{Failed.Because("No node can take the new VM: %s.", nodes).WithFix(fixRoom)}
+		return Report{Failed.Because("No node can take the new VM: %s.", nodes).WithFix("uncordon or " + fixRoom)}
 	}
 	if unread != nil {
 		return unread

@@ -23,7 +23,7 @@ type Replacement struct {
 	// Target is nil if the user takes the member out of the target cluster. Otherwise the command does, and only the command
 	// ends the replacement, once etcd has shown it the new member.
 	Target *TargetObjects `json:"target,omitempty"`
-	// Again is true if the command that began this attempt had --again. With Target, that command then resumes it.
+	// Again is true if the command that began this attempt had --again. Repeating that command then resumes it.
 	Again bool `json:"again,omitempty"`
 	// Finished names the members that the same command has replaced before this one.
 	Finished []string `json:"finished,omitempty"`

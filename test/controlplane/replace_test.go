@@ -105,7 +105,12 @@ func TestReplaceAgainAfterAnInstallationThatOutlastedTheCommand(t *testing.T) {
 	second := e.vm("master-0").UID
 	require.NotEqual(t, first, second)
 
-	t.Log("an unfinished replacement starts over, and needs no confirmation of its disks")
+	t.Log("the same command continues")
+	e.interruptAt("should provision it now", append(replace, "--again")...)
+	require.Equal(t, second, e.vm("master-0").UID)
+
+	t.Log("an abandoned replacement starts over, and needs no confirmation of its disks")
+	e.patch(p.object(), "metadata: {annotations: {%s: null}}", markers.Replacing)
 	e.interruptAt("should provision it now", append(replace, "--again")...)
 	require.NotEqual(t, second, e.vm("master-0").UID)
 	e.patch(e.vm("master-0"), "spec: {runStrategy: Always}")

@@ -64,3 +64,24 @@ func TestAgainResumesUntilTheMemberIsCreatedAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestRepeatingACommandWithAgainKeepsTheNewDisks(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.Again = true
+		o.Boot = func(context.Context, vm.MemberKey) error { return nil }
+		for range 2 {
+			require.ErrorContains(t, c.run(o), "to delete the new disks and start over, first run `kubectl annotate")
+		}
+		require.Equal(t, wantDeletions, c.deletions())
+	})
+}
+
+func TestDryRunDoesNotClaimChecksOnceNothingIsLeftToDelete(t *testing.T) {
+	inCluster(t, nil, func(t *testing.T, c *cluster) {
+		o := c.failReplacement()
+		o.Again, o.DryRun = false, true
+		require.NoError(t, c.run(o))
+		require.Regexp(t, "nothing is left to delete, so no check was made.*\n$", c.out.String())
+	})
+}

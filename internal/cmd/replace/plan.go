@@ -100,7 +100,7 @@ func (r *replacement) adopt(stored *member.Replacement) error {
 
 // startsOver reports whether --again asks to delete the new member of the stored replacement.
 func (r *replacement) startsOver(s *state) bool {
-	isSameCommand := r.Target != nil && s.stored.Again
+	isSameCommand := s.stored.Again
 	hasJoined := s.stored.Stage == member.StageJoined || s.target != nil && s.target.etcdMemberOf(r.Member.Name).IsHealthyVoter()
 	return r.Again && s.awaitsNewMember() && !isSameCommand && !hasJoined
 }
@@ -176,13 +176,15 @@ func (r *replacement) newRecord(s *state, want *kubevirtv1.VirtualMachine) (memb
 	if at, found := vm.Annotations[markers.Replaced]; found && !r.Again {
 		return member.Replacement{}, fmt.Errorf("it was already replaced at %q; to destroy its new disks too, add --again", at)
 	}
-	planned := member.Replacement{Version: member.ReplacementVersion, Member: vm.Name, Since: r.Now().UTC().Truncate(time.Second), Stage: member.StageDeleting, VM: vm.UID}
+	planned := member.Replacement{
+		Version: member.ReplacementVersion, Member: vm.Name, Since: r.Now().UTC().Truncate(time.Second), Stage: member.StageDeleting, VM: vm.UID, Again: r.Again,
+	}
 	for _, v := range s.memberVolumes(want) {
 		planned.Volumes = append(planned.Volumes, v.GetUID())
 	}
 	if r.Target != nil {
 		planned.Version = member.ReplacementWithTargetVersion
-		planned.Target, planned.Again, planned.Finished = s.target.objectsOf(s.member), r.Again, r.finished
+		planned.Target, planned.Finished = s.target.objectsOf(s.member), r.finished
 	}
 	return planned, nil
 }

@@ -158,6 +158,9 @@ func (p planner) retry(ctx context.Context, report func(string), check func() er
 	defer cancel()
 	_ = cmdutil.Wait{Interval: interval, Report: report}.Retry(waiting, func(context.Context) error {
 		err = check()
+		if apierrors.IsForbidden(err) && !p.isResuming() { // a missing permission is more likely than an API server that is starting
+			return nil
+		}
 		return err
 	})
 	return err

@@ -92,7 +92,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	}
 	for i, r := range queue {
 		if o.DryRun {
-			r.report(vm.DryRunSummary(r.isUnchecked))
+			r.report(r.describeDryRun())
 			continue
 		}
 		if err := r.run(ctx, i > 0); err != nil {
@@ -123,6 +123,13 @@ func (r *replacement) key() vm.MemberKey {
 	return vm.MemberKey{ControlPlane: r.plane, Name: r.Member.Name}
 }
 
+func (r *replacement) describeDryRun() string {
+	if r.warning == "" {
+		return "nothing is left to delete, so no check was made; nothing was changed (dry run)"
+	}
+	return vm.DryRunSummary(r.isUnchecked)
+}
+
 // describeNextRun tells the user how to go on after a failure.
 func (r *replacement) describeNextRun() string {
 	isInstalling := r.record.Stage == member.StageCreated || r.record.Stage == member.StageBooted
@@ -131,8 +138,8 @@ func (r *replacement) describeNextRun() string {
 		return "run the command again to resume"
 	case r.record.Again:
 		plane := &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: r.Namespace, Name: r.plane}}
-		return "run the same command again to resume; to delete the new disks and start over, run `" + member.AbandonCommand(plane) +
-			"` first, and name only the members that are not finished"
+		return "run the same command again to resume; to delete the new disks and start over, first run `" + member.AbandonCommand(plane) +
+			"`, and name no member that is finished"
 	default:
 		return "run the command without --again to resume, or with --again to delete the new disks and start over"
 	}

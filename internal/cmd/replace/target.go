@@ -35,7 +35,7 @@ func (r *replacement) readTarget(ctx context.Context, s *state) (err error) {
 	}
 	t := &targetState{}
 	if t.nodes, err = r.Target.Nodes(ctx, r.Members); err != nil {
-		return err
+		return fmt.Errorf("--target-kubeconfig: %w", err)
 	}
 	if err := t.checkIdentity(s.group); err != nil {
 		return fmt.Errorf("--target-kubeconfig is not for the cluster of %s: %w", s.group, err)
