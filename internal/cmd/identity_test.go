@@ -151,7 +151,7 @@ func (s *site) view(a addresses) (*v1alpha1.VirtualizedControlPlane, client.With
 		m.BMCSecretName, m.BMCAddress = "bmc", a.member.URL+systems+"cp1."+m.Name
 	}
 	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...).WithObjects(
-		fixture.Host(0), fixture.Host(1), fixture.Host(2),
+		fixture.Host(0), fixture.Host(1), fixture.Host(2), fixture.KubeVirt(), fixture.CDI(), fixture.Network("cp1"),
 		&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}},
 		&corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "bmc", Labels: map[string]string{markers.Credentials: "true"}},

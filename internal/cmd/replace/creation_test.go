@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -24,28 +23,9 @@ import (
 
 // createPlatform adds what a member needs from the hosting cluster, apart from nodes and storage.
 func (c *cluster) createPlatform() {
-	c.create(newKubeVirt())
-	c.create(newCDI())
-	c.create(newNetwork())
-}
-
-func newKubeVirt() client.Object {
-	k := &kubevirtv1.KubeVirt{ObjectMeta: metav1.ObjectMeta{Namespace: "kubevirt", Name: "kubevirt"}}
-	k.Status.ObservedKubeVirtVersion = "v1.9.0"
-	return k
-}
-
-func newCDI() client.Object {
-	cdi := &cdiv1.CDI{ObjectMeta: metav1.ObjectMeta{Name: "cdi"}}
-	cdi.Status.ObservedVersion = "v1.66.0"
-	return cdi
-}
-
-func newNetwork() client.Object {
-	return &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition",
-		"metadata": map[string]any{"namespace": namespace, "name": "machines"}, "spec": map[string]any{"config": `{"type": "bridge"}`},
-	}}
+	c.create(fixture.KubeVirt())
+	c.create(fixture.CDI())
+	c.create(fixture.Network(namespace))
 }
 
 func (c *cluster) addSpareNode() { c.create(fixture.Host(3)) }
@@ -94,9 +74,9 @@ func TestRefusesForWhatKeepsTheNewVMFromStarting(t *testing.T) {
 		edit  func(*quorum.Objects)
 		plant func(*cluster)
 	}{
-		"network machines does not exist":     {plant: func(c *cluster) { c.remove(newNetwork()) }},
-		"KubeVirt is not deployed":            {plant: func(c *cluster) { c.remove(newKubeVirt()) }},
-		"CDI is not deployed":                 {plant: func(c *cluster) { c.remove(newCDI()) }},
+		"network machines does not exist":     {plant: func(c *cluster) { c.remove(fixture.Network(namespace)) }},
+		"KubeVirt is not deployed":            {plant: func(c *cluster) { c.remove(fixture.KubeVirt()) }},
+		"CDI is not deployed":                 {plant: func(c *cluster) { c.remove(fixture.CDI()) }},
 		"PriorityClass absent does not exist": {edit: func(o *quorum.Objects) { o.Plane.Spec.PriorityClassName = "absent" }},
 		"storage class absent not found":      {edit: func(o *quorum.Objects) { o.Plane.Spec.RootDisk.StorageClassName = "absent" }},
 		"Secret site/own does not exist":      {edit: func(o *quorum.Objects) { o.Plane.Spec.BMC.SecretNames = []string{"own"} }},
