@@ -233,7 +233,7 @@ const (
 	// member, may vote in etcd, and is not known to work. If that server is gone for good, remove it from etcd and then
 	// delete its Node.
 	ReasonEtcdVoterUnavailable = "EtcdVoterUnavailable"
-	// ReasonReplacementInProgress, with status False, means that `kubevirt-redfish replace --target-kubeconfig` has begun and
+	// ReasonReplacementInProgress, with status False, means that `kubevirt-redfish replace` with `--target-kubeconfig` has begun and
 	// not finished. If it is no longer running, run it again.
 	ReasonReplacementInProgress = "ReplacementInProgress"
 	// ReasonDowntimeNotAllowed, with status False, means that the control plane has no member to spare, so a drain would

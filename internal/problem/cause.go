@@ -90,7 +90,7 @@ const (
 	DiskRestored Cause = "DiskRestored"
 	// Replacing means that `kubevirt-redfish replace` has begun to replace the member, which has left etcd or is about to.
 	Replacing Cause = "Replacing"
-	// ReplacementInProgress means that `kubevirt-redfish replace --target-kubeconfig` has yet to see its last member vote in etcd.
+	// ReplacementInProgress means that `kubevirt-redfish replace` with `--target-kubeconfig` has yet to see its last member vote in etcd.
 	ReplacementInProgress Cause = "ReplacementInProgress"
 	// NotAMember means that the VM has the control plane's label but is not one of its members. A clone of a member is an
 	// example.

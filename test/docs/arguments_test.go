@@ -118,7 +118,7 @@ func enterReadersDirectory(t *testing.T) {
 		"example":           {"token", "password"},
 		fixture.PullSecret:  {"pull-secret.json"},
 		fixture.SSHKey:      {"id_ed25519.pub", ".ssh/id_ed25519.pub"},
-		exampleKubeconfig:   {"kubeconfig", "auth/kubeconfig", "prod/auth/kubeconfig"},
+		exampleKubeconfig:   {"kubeconfig", "auth/kubeconfig", "prod/auth/kubeconfig", "prod.kubeconfig"},
 
 		readFile(t, "manifests/examples/minimal.yaml"): {"prod.yaml"},
 	}

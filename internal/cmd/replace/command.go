@@ -48,9 +48,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 		Long:  replaceHelp,
 		Example: cmdutil.Example(
 			"# See what would be deleted",
-			"replace prod-1 -n cp1 --target-kubeconfig admin.conf --dry-run",
+			"replace prod-1 -n cp1 --target-kubeconfig prod.kubeconfig --dry-run",
 			"# Replace all members in turn",
-			"replace prod-0 prod-1 prod-2 -n cp1 --target-kubeconfig admin.conf",
+			"replace prod-0 prod-1 prod-2 -n cp1 --target-kubeconfig prod.kubeconfig",
 			"# Replace a member that you have removed from etcd, and boot an installer",
 			"replace prod-1 -n cp1 --left-etcd --iso ./node.iso",
 		),
