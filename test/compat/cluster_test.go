@@ -21,6 +21,7 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -111,6 +112,11 @@ func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 		}
 		if isOwnedByVM(object) {
 			object.SetOwnerReferences(nil) // it would be garbage-collected before the VM exists
+		}
+		if object.GetKind() == "Node" { // the captured ones had no kubelet to report their resources
+			status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fixture.Host(0).Status)
+			require.NoError(t, err)
+			require.NoError(t, unstructured.SetNestedField(object.Object, status["allocatable"], "status", "allocatable"))
 		}
 		if data, ok := object.Object["stringData"].(map[string]any); ok {
 			for key, value := range data {

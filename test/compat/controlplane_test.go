@@ -154,6 +154,10 @@ func (c *cluster) serveControllerObjects(t *testing.T) {
 	t.Helper()
 	customResources := objectsOfKind(c.objects, "VirtualizedControlPlane", "HostMaintenance")
 	c.serveObjects(t, append(customResources, decode[*unstructured.Unstructured](t, webhookConfig))...)
+	// The simulator calls no webhook. Without the guard's answer to their probe, the commands would take the controller for stopped.
+	c.mux.HandleFunc("POST /api/v1/namespaces/default/pods/virt-launcher-guard-probe/eviction", func(w http.ResponseWriter, _ *http.Request) {
+		http.Error(w, "the eviction guard is reachable", http.StatusForbidden)
+	})
 }
 
 func TestControllerResumesFromReleasedObjects(t *testing.T) {
