@@ -176,7 +176,7 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"PVC":     {limit("type: PersistentVolumeClaim, max: {storage: 100Gi}"), Failed, "disk prod-0-root"},
 		},
 		"network": {
-			"absent":             {spec("networks: [{name: m, networkAttachmentDefinition: foreign/machines}]"), Failed, "not exist"},
+			"absent":             {spec("networks: [{name: m, networkAttachmentDefinition: shared/absent}]"), Failed, "not exist"},
 			"binding plugin":     {spec("networks: [{name: pod, binding: l2bridge}]"), Failed, "l2bridge"},
 			"masquerade":         {spec("networks: [{name: pod}]"), Warning, "masquerade"},
 			"macvlan":            {objects{networkKey: cni(`"plugins": [{"type": "macvlan"}]`)}, Failed, "segment"},

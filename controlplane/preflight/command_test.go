@@ -19,3 +19,10 @@ func TestCommandsChangeTheHyperConvergedResourceWhereItOwnsKubeVirt(t *testing.T
 func TestTextInAPatchCannotEndItsQuotes(t *testing.T) {
 	require.Equal(t, 2, strings.Count(patchCommand("vcp", prod, object{"label": "it's"}), "'"))
 }
+
+func TestFixForAMissingNetworkNamesTheObjectToCreate(t *testing.T) {
+	cluster := clusterWith(t, objects{planeKey: "spec: {networks: [{name: machines, networkAttachmentDefinition: shared/vlan-10}]}"})
+	failed := resultsOf(reportOf(t, cluster), "network").With(Failed)
+	require.Len(t, failed, 1)
+	require.Contains(t, failed[0].Fix, "create shared/vlan-10 ")
+}

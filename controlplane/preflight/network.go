@@ -109,7 +109,7 @@ func (a attachment) check(nic kubevirtv1.Interface) Result {
 	case apierrors.IsForbidden(a.err):
 		return NotChecked.Because("cannot be read: permission denied.").WithFix(fixPermissions)
 	case a.err != nil:
-		return Failed.Because("does not exist.").WithFix("create it (requires Multus), or correct spec.networks")
+		return Failed.Because("does not exist.").WithFix("create " + a.Key.String() + " (requires Multus), or correct spec.networks")
 	case a.Config == "":
 		return NotChecked.Because("is configured by a file on the nodes.").WithFix("put the configuration into its spec.config").unrelatedToStart()
 	case json.Unmarshal([]byte(a.Config), &p) != nil:
