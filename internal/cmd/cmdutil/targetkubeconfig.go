@@ -41,8 +41,10 @@ func loadKubeconfig(path string) (*rest.Config, error) {
 	switch {
 	case err != nil: // its text can quote credentials
 		return nil, fmt.Errorf("%s is not a valid kubeconfig; `kubectl config view --kubeconfig FILE` shows why", path)
-	case file.Contexts[file.CurrentContext] == nil:
+	case file.CurrentContext == "":
 		return nil, fmt.Errorf("%s has no current context", path)
+	case file.Contexts[file.CurrentContext] == nil:
+		return nil, fmt.Errorf("%s does not define its current context %q", path, file.CurrentContext)
 	case file.Clusters[file.Contexts[file.CurrentContext].Cluster] == nil:
 		return nil, fmt.Errorf("%s does not define the cluster of its current context", path)
 	}

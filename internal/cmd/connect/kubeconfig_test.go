@@ -79,8 +79,9 @@ func TestOtherAddressMustPresentTheSameCertificate(t *testing.T) {
 
 func TestKubeconfigErrorsNameTheCause(t *testing.T) {
 	for content, want := range map[string]string{
-		"users:\n\t- name: u": "is not a valid kubeconfig",
-		"users: []":           "has no current context",
+		"users:\n\t- name: u":   "is not a valid kubeconfig",
+		"users: []":             "has no current context",
+		"current-context: typo": `does not define its current context "typo"`,
 		"{current-context: c, contexts: [{name: c, context: {cluster: typo}}]}": "does not define the cluster",
 	} {
 		_, err := load(t, map[string]string{"kubeconfig": content})
