@@ -71,3 +71,26 @@ func TestNodeFailureLeavesVMIRunningButNotReady(t *testing.T) {
 	down(nil)
 	s.eventually("ready again", "True", func() string { return conditionStatus(s.vmi("vm"), "Ready") })
 }
+
+// virt-controller keeps VMs off a node whose heartbeat is five minutes old, and only virt-handler reverses that.
+func TestNodeTakesVMsAgainAfterALongFailure(t *testing.T) {
+	requireOwnLab(t)
+	s := newNamespace(t)
+	const path = "/api/v1/nodes/node-1"
+	annotate := func(annotations map[string]any) {
+		require.NoError(t, s.Patch(t.Context(), path, kube.Object{"metadata": map[string]any{"annotations": annotations}}, nil))
+	}
+	read := func() (node kube.Object) {
+		_, err := s.Do(t.Context(), http.MethodGet, path, nil, &node)
+		require.NoError(t, err)
+		return node
+	}
+	schedulable := func() string { return read().Text("metadata", "labels", "kubevirt.io/schedulable") }
+
+	annotate(map[string]any{guestPrefix + "node-down": "true"})
+	s.eventually("not ready", "Unknown", func() string { return conditionStatus(read(), "Ready") })
+	annotate(map[string]any{"kubevirt.io/heartbeat": "2000-01-01T00:00:00Z"})
+	s.eventually("unschedulable", "false", schedulable)
+	annotate(map[string]any{guestPrefix + "node-down": nil})
+	s.eventually("schedulable again", "true", schedulable)
+}

@@ -112,7 +112,8 @@ func (f *Fleet) sendHeartbeat(ctx context.Context, name string, written *time.Ti
 		return err
 	}
 	*written = time.Now()
-	patch := fmt.Sprintf(`{"metadata":{"annotations":{"kubevirt.io/heartbeat":%q}}}`, now())
+	// Like virt-handler, this restores the label, which virt-controller sets to false after a long failure.
+	patch := fmt.Sprintf(`{"metadata":{"labels":{"kubevirt.io/schedulable":"true"},"annotations":{"kubevirt.io/heartbeat":%q}}}`, now())
 	_, err := f.kube.CoreV1().Nodes().Patch(ctx, name, types.MergePatchType, []byte(patch), metav1.PatchOptions{})
 	return err
 }
