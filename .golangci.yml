@@ -29,6 +29,8 @@ linters:
     funlen:
       lines: 60
       statements: -1
+    modernize:
+      disable: [embedlit] # Kubernetes objects keep their ObjectMeta, as in the YAML that they stand for
     staticcheck:
       checks: [all, -QF*, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022]
     nolintlint:

@@ -1,12 +1,12 @@
 # The build needs network access only for Go modules and npm packages. The image holds the binary, CA certificates and
 # the licenses of the console libraries.
 # `make dist` builds the same layout without a container engine: keep tools/dist/image.go in step.
-FROM docker.io/library/node:24-slim AS libraries
+FROM docker.io/library/node:26-slim AS libraries
 WORKDIR /src
 COPY tools/ui tools/ui
 RUN tools/ui/install.sh
 
-FROM docker.io/library/golang:1.26 AS build
+FROM docker.io/library/golang:1.27 AS build
 ARG VERSION=unknown
 # The version of Go's FIPS 140-3 module; see docs/reference/tls.md.
 ARG GOFIPS140=off

@@ -232,7 +232,7 @@ test-distro: ## install Debian on a real guest with debian-installer (needs root
 
 ##@ Web UI and manual
 
-# Checks of the web UI. They need Node.js 20 or later; test-ui and bench-ui also need Chromium.
+# Checks of the web UI. They need Node.js 26; test-ui and bench-ui also need Chromium.
 UI_TOOLS = test/ui/node_modules/.package-lock.json
 UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js \
 	../../tools/site/.vitepress/config.js ../../tools/site/.vitepress/theme

@@ -3,14 +3,13 @@ package redfish
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
 	"mime"
 	"net/http"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )

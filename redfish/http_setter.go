@@ -28,9 +28,9 @@ func (w writable) hasChildren(path string) bool {
 func (w writable) names(object string) []string {
 	names := []string{}
 	for path := range w {
-		parent, name := "", path
-		if at := strings.LastIndexByte(path, '/'); at >= 0 {
-			parent, name = path[:at], path[at+1:]
+		parent, name, nested := strings.CutLast(path, "/")
+		if !nested {
+			parent, name = "", path
 		}
 		if parent == object {
 			names = append(names, name)

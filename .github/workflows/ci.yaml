@@ -37,9 +37,12 @@ jobs:
           else
             echo "::warning::REDFISH_SCHEMA_REPOSITORY is not set: responses are not checked against DMTF's schemas"
           fi
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache-dependency-path: source/**/go.sum
       - run: make verify
       - run: make test
@@ -63,9 +66,12 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "26"
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache-dependency-path: |
             go.sum
             tools/*/go.sum

@@ -19,6 +19,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true # the toolchain that a release would use
       - run: make vuln VULNDB=https://vuln.go.dev

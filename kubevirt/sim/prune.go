@@ -12,6 +12,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	kjson "sigs.k8s.io/json"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
@@ -33,7 +34,8 @@ func (s schemas) prune(t *resource.Type, d *store.Draft) ([]string, error) {
 			delete(d.Fields, name)
 			continue
 		}
-		if err := json.Unmarshal(raw, reflect.New(f).Interface()); err != nil {
+		// Unlike encoding/json, the API server's decoder reports the whole path through a type that decodes itself.
+		if err := kjson.UnmarshalCaseSensitivePreserveInts(raw, reflect.New(f).Interface()); err != nil {
 			return nil, wrongTypeError(t, d.Meta.Name, name, err)
 		}
 		var v any

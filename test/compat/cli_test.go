@@ -25,7 +25,7 @@ func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
 	t.Parallel()
 	type flag struct{ Name, Shorthand, Type, Default, Implied string }
 	// Only the parts that pflag generates: shorthand, name, the value implied by a bare flag, and the default.
-	helpLine := regexp.MustCompile(`(?m)^  (?:-(\w),|   ) --([\w-]+)(?: \S+\[="(.*?)"\])? .*?(?:\(default "?([^ "]*)"?\))?$`)
+	helpLine := regexp.MustCompile(`(?m)^  (?:-(\w),|   ) --([\w-]+)(?:\[=true\|false\]| \S+\[="(.*?)"\])? .*?(?:\(default "?([^ "]*)"?\))?$`)
 	for command, flags := range decode[map[string][]flag](t, baseline.read(t, "flags.yaml")) {
 		t.Run(command, func(t *testing.T) {
 			args := append(strings.Fields(command)[1:], "--help")

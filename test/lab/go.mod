@@ -1,13 +1,8 @@
 module github.com/kubevirt-redfish/kubevirt-redfish/test/lab
 
-go 1.26.0
+go 1.27.0
 
 require (
-	github.com/stretchr/testify v1.11.1
-	gopkg.in/yaml.v3 v3.0.1
-)
-
-require (
-	github.com/davecgh/go-spew v1.1.1 // indirect
-	github.com/pmezard/go-difflib v1.0.0 // indirect
+	github.com/stretchr/testify v1.12.1
+	go.yaml.in/yaml/v3 v3.0.6
 )

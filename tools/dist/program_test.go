@@ -16,7 +16,7 @@ const hostPlatform = runtime.GOOS + "/" + runtime.GOARCH
 func enterSmallProgram(t *testing.T) {
 	t.Helper()
 	t.Chdir(writeFiles(t, map[string]string{
-		"go.mod":                        "module example.com/small\ngo 1.26.0",
+		"go.mod":                        "module example.com/small\ngo 1.27.0",
 		mainPackage + "/main.go":        `package main; import "strconv"; func main() { println(strconv.Itoa(1)) }`,
 		mainPackage + "/list_darwin.go": "//go:build consolelibs\n\npackage main\nimport _ \"container/list\"",
 	}))

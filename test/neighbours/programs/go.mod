@@ -1,6 +1,6 @@
 module github.com/kubevirt-redfish/kubevirt-redfish/test/neighbours/programs
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/vmware-tanzu/velero/cmd/velero
 

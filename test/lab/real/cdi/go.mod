@@ -1,6 +1,6 @@
 module github.com/kubevirt-redfish/kubevirt-redfish/test/lab/real/cdi
 
-go 1.26.0
+go 1.27.0
 
 require (
 	cloud.google.com/go v0.112.1 // indirect
