@@ -50,8 +50,7 @@ func (b bmclib) testPower(t *testing.T) {
 
 	b.call(t, m, "power", "on")
 	m.waitBoots(t, "nic", "root", "root", "root")
-	// bmclib 2.3.6 reports a failure for every graceful shutdown that a service accepts, so only the effect is checked.
-	b.start(t, m.replica, systemID, "power", "soft").Exit(t)
+	b.call(t, m, "power", "soft")
 	m.waitOff(t)
 	m.requireCleanShutdown(t)
 	require.Empty(t, m.get(t, "/SessionService/Sessions").at("Members"))
