@@ -18,6 +18,7 @@ type query struct {
 	expand    *expansion
 	selection selection // nil selects all
 	filter    predicate // nil matches all
+	filtered  selection // the properties that filter reads
 	skip      int
 	top       *int // nil means no limit
 	// rest is the query without $skip, for the link to the next page.
@@ -31,8 +32,8 @@ type expansion struct {
 }
 
 const (
-	// maxLevels lets $expand reach a collection's members and their links.
-	maxLevels = 2
+	// maxLevels lets $expand reach from the collection Systems to each system's drives.
+	maxLevels = 3
 	// maxQueryLength is in bytes.
 	maxQueryLength = 2048
 	// maxQueryTerms limits names in $select and comparisons in $filter.
@@ -133,7 +134,7 @@ func parseNumber(name, value string) (int, error) {
 }
 
 func parseFilterParameter(q *query, value string) (err error) {
-	q.filter, err = parseFilter(value)
+	q.filter, q.filtered, err = parseFilter(value)
 	return err
 }
 

@@ -65,7 +65,7 @@ func TestExpandedMembersMatchDirectGET(t *testing.T) {
 func TestExpandOmitsHiddenResources(t *testing.T) {
 	s := redfish.New(options(newMarkedBackend()))
 	for _, uri := range []string{"/redfish/v1/", systems, "/redfish/v1/Chassis", "/redfish/v1/Managers", "/redfish/v1/AccountService/Accounts"} {
-		for _, query := range []string{"$expand=*($levels=2)", "$filter=SerialNumber eq '" + hiddenMark + "'&$expand=.", "only"} {
+		for _, query := range []string{"$expand=*($levels=3)", "$filter=SerialNumber eq '" + hiddenMark + "'&$expand=.", "only"} {
 			resp := getQuery(s, "reader", uri, query)
 			require.NotContains(t, resp.Body.String(), hiddenMark, "%s?%s", uri, query)
 			require.NotContains(t, resp.Body.String(), `"UserName":"admin"`)

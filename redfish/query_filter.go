@@ -15,19 +15,22 @@ type filterParser struct {
 	tokens []string
 	failed bool
 	depth  int
+	// compared holds the properties of the comparisons so far.
+	compared selection
 }
 
-func parseFilter(text string) (predicate, error) {
+// parseFilter also returns the properties that the predicate reads.
+func parseFilter(text string) (predicate, selection, error) {
 	tokens, ok := tokenizeFilter(text)
 	if limit := 4 * maxQueryTerms; len(tokens) > limit {
-		return nil, queryFormatError("$filter", text, fmt.Sprintf("$filter exceeds the limit of %d tokens (%d comparisons).", limit, maxQueryTerms))
+		return nil, nil, queryFormatError("$filter", text, fmt.Sprintf("$filter exceeds the limit of %d tokens (%d comparisons).", limit, maxQueryTerms))
 	}
-	p := filterParser{tokens: tokens, failed: !ok}
+	p := filterParser{tokens: tokens, failed: !ok, compared: selection{}}
 	found := p.parseOr()
 	if p.failed || len(p.tokens) > 0 {
-		return nil, queryFormatError("$filter", text, "Write comparisons like PowerState eq 'On'.")
+		return nil, nil, queryFormatError("$filter", text, "Write comparisons like PowerState eq 'On'.")
 	}
-	return found, nil
+	return found, p.compared, nil
 }
 
 // tokenizeFilter splits text into words, parentheses and strings. It returns false for an unterminated string.
@@ -133,6 +136,7 @@ func (p *filterParser) parseComparison() predicate {
 		return nil
 	}
 	steps := strings.Split(path, "/")
+	p.compared.add(steps)
 	return func(member map[string]any) bool { return test(compare(valueAt(member, steps), literal)) }
 }
 

@@ -26,10 +26,11 @@ func (req *request) paginate(body []byte) ([]byte, error) {
 // filterMembers reads every member to evaluate $filter.
 func (req *request) filterMembers(members []json.RawMessage) ([]json.RawMessage, error) {
 	matched := []json.RawMessage{}
+	compared := newExcerpter(req.query.filtered) // decoding whole systems would take ten times as long
 	for _, member := range members {
 		whole := member
 		if !isEmbedded(member) {
-			_, resp := req.subrequest(memberURI(member), nil)
+			_, resp := req.subrequest(memberURI(member), compared)
 			if resp == nil {
 				continue
 			}

@@ -54,18 +54,29 @@ func getClaims(ctx context.Context, r client.Reader, o *quorum.Objects, claims m
 	return nil
 }
 
+// listedClaims are the claims of many control planes.
+type listedClaims struct {
+	items    []corev1.PersistentVolumeClaim
+	isDenied bool
+}
+
 // listClaims is readClaims for many control planes, with one call.
-func listClaims(ctx context.Context, r client.Reader, namespace string, planes map[client.ObjectKey]*quorum.Objects) error {
+func listClaims(ctx context.Context, r client.Reader, namespace string) (listedClaims, error) {
 	var list corev1.PersistentVolumeClaimList
 	err := r.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
-	if apierrors.IsForbidden(err) {
+	if err != nil && !apierrors.IsForbidden(err) {
+		return listedClaims{}, fmt.Errorf("failed to list claims: %w", err)
+	}
+	return listedClaims{items: list.Items, isDenied: err != nil}, nil
+}
+
+// assignTo gives each control plane the claims of its namespace.
+func (l listedClaims) assignTo(planes map[client.ObjectKey]*quorum.Objects) {
+	if l.isDenied {
 		for _, o := range planes {
 			o.ClaimsDenied = true
 		}
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("failed to list claims: %w", err)
+		return
 	}
 	byNamespace := map[string]map[string]*corev1.PersistentVolumeClaim{}
 	for key, o := range planes {
@@ -74,12 +85,11 @@ func listClaims(ctx context.Context, r client.Reader, namespace string, planes m
 		}
 		o.Claims = byNamespace[key.Namespace]
 	}
-	for i := range list.Items {
-		if claims := byNamespace[list.Items[i].Namespace]; claims != nil {
-			claims[list.Items[i].Name] = &list.Items[i]
+	for i := range l.items {
+		if claims := byNamespace[l.items[i].Namespace]; claims != nil {
+			claims[l.items[i].Name] = &l.items[i]
 		}
 	}
-	return nil
 }
 
 // isName is false for references that a live client refuses to request. One tenant's typo must not fail [Groups].

@@ -12,24 +12,22 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // GroupsIn is [Groups] for a reader with access to one namespace only. For what depends on nodes and on the age of
 // verdicts it relies on the controller's last status. The result is for display, never for a decision to evict.
 func GroupsIn(ctx context.Context, r client.Reader, namespace string, now time.Time) (groups []*quorum.Group, err error) {
-	all, err := listNamespaced(ctx, r, namespace, client.HasLabels{markers.Cluster})
-	if err != nil {
-		return nil, err
-	}
-	all.Hosts = quorum.Hosts{}
-	byKey, err := readEachPlane(ctx, r, all)
+	byKey, err := readEachPlane(ctx, r, namespace)
 	if err != nil {
 		return nil, err
 	}
 	ready := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}
-	for i := range all.Instances {
-		all.Hosts[all.Instances[i].Status.NodeName] = ready // Observe would report members without a node as lost
+	hosts := quorum.Hosts{}
+	for _, o := range byKey {
+		o.Hosts = hosts
+		for i := range o.Instances {
+			hosts[o.Instances[i].Status.NodeName] = ready // Observe would report members without a node as lost
+		}
 	}
 	for _, o := range byKey {
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {

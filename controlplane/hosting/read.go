@@ -3,7 +3,6 @@ package hosting
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -18,6 +17,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -69,11 +70,13 @@ func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([
 
 // readPlane reads the objects in the control plane's namespace, and their volumes.
 func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.Objects, error) {
-	o, err := listNamespaced(ctx, r, key.Namespace, client.MatchingLabels{markers.Cluster: key.Name})
-	if err != nil {
-		return nil, err
+	o := &quorum.Objects{Namespace: key.Namespace, Name: key.Name}
+	// One after the other, because this is mostly answered by a cache, for every reconcile and every eviction.
+	for _, list := range listSteps(ctx, r, o, client.MatchingLabels{markers.Cluster: key.Name}) {
+		if err := list(); err != nil {
+			return nil, err
+		}
 	}
-	o.Name = key.Name
 	planes := make([]v1alpha1.VirtualizedControlPlane, 1)
 	switch err := r.Get(ctx, key, &planes[0], client.UnsafeDisableDeepCopy); {
 	case apierrors.IsNotFound(err):
@@ -92,20 +95,29 @@ func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quo
 	return o, readVolumeAffinity(ctx, r, o)
 }
 
-func listNamespaced(ctx context.Context, r client.Reader, namespace string, selector client.ListOption) (*quorum.Objects, error) {
+// listSteps returns the independent calls that fill o with the selected objects and the PDBs of its namespace.
+func listSteps(ctx context.Context, r client.Reader, o *quorum.Objects, selector client.ListOption) []func() error {
 	var (
 		vms  kubevirtv1.VirtualMachineList
 		vmis kubevirtv1.VirtualMachineInstanceList
 		pods corev1.PodList
 		pdbs policyv1.PodDisruptionBudgetList
 	)
-	in, shared := client.InNamespace(namespace), client.UnsafeDisableDeepCopy
-	err := errors.Join(r.List(ctx, &vms, in, shared, selector), r.List(ctx, &vmis, in, shared, selector),
-		r.List(ctx, &pods, in, shared, selector), r.List(ctx, &pdbs, in, shared))
-	if err != nil {
-		return nil, fmt.Errorf("failed to read control planes: %w", err)
+	step := func(into client.ObjectList, keep func(), options ...client.ListOption) func() error {
+		return func() error {
+			if err := r.List(ctx, into, append(options, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy)...); err != nil {
+				return fmt.Errorf("failed to read control planes: %w", err)
+			}
+			keep()
+			return nil
+		}
 	}
-	return &quorum.Objects{Namespace: namespace, Machines: vms.Items, Instances: vmis.Items, Launchers: pods.Items, Budgets: pdbs.Items}, nil
+	return []func() error{
+		step(&vms, func() { o.Machines = vms.Items }, selector),
+		step(&vmis, func() { o.Instances = vmis.Items }, selector),
+		step(&pods, func() { o.Launchers = pods.Items }, selector),
+		step(&pdbs, func() { o.Budgets = pdbs.Items }),
+	}
 }
 
 // listPlanes finds none if the CRD is missing.
@@ -117,39 +129,36 @@ func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alp
 	return planes.Items, nil
 }
 
-// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists each kind once, and VMIs and
-// pods twice if one lacks the label.
+// Groups returns all control planes, sorted by namespace and name, and all nodes. It lists all kinds at once, and VMIs and
+// pods again if one lacks the label.
 // Without the CRDs it returns only unmanaged control planes.
 func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
-	hosts, err := Hosts(ctx, r)
-	if err != nil {
-		return nil, nil, err
-	}
-	all, err := listNamespaced(ctx, r, "", client.HasLabels{markers.Cluster})
-	if err != nil {
-		return nil, nil, err
-	}
-	all.Hosts = hosts
-	byKey, err := readEachPlane(ctx, r, all)
-	if err != nil {
-		return nil, nil, err
-	}
-	if err := listVolumeAffinity(ctx, r, byKey); err != nil {
-		return nil, nil, err
-	}
-	leases, err := readFreshness(ctx, r)
+	var (
+		hosts   quorum.Hosts
+		byKey   map[client.ObjectKey]*quorum.Objects
+		volumes map[string]*corev1.PersistentVolume
+		leases  healthlease.Leases
+	)
+	err := parallel.Do(
+		func() (err error) { hosts, err = Hosts(ctx, r); return err },
+		func() (err error) { byKey, err = readEachPlane(ctx, r, ""); return err },
+		func() (err error) { volumes, err = listPinnedVolumes(ctx, r); return err },
+		func() (err error) { leases, err = readFreshness(ctx, r); return err },
+	)
 	if err != nil {
 		return nil, nil, err
 	}
 	var groups []*quorum.Group
 	for key, o := range byKey {
+		o.Hosts = hosts
+		setPinnedVolumes(o, volumes)
 		o.VerdictsExpire = expiryOf(leases, key)
 		o.OutOfScope = leases.Excludes(key.Namespace)
 		if g := quorum.Observe(o, now); len(g.Members) > 0 {
 			groups = append(groups, g)
 		}
 	}
-	return sortGroups(groups), all.Hosts, nil
+	return sortGroups(groups), hosts, nil
 }
 
 func sortGroups(groups []*quorum.Group) []*quorum.Group {
@@ -159,17 +168,24 @@ func sortGroups(groups []*quorum.Group) []*quorum.Group {
 	return groups
 }
 
-// readEachPlane completes the labelled objects of a namespace or the cluster, and splits them by control plane.
-func readEachPlane(ctx context.Context, r client.Reader, all *quorum.Objects) (map[client.ObjectKey]*quorum.Objects, error) {
-	planes, err := listPlanes(ctx, r, all.Namespace)
-	if err != nil {
+// readEachPlane returns the objects of a namespace, or of all if that is empty, by control plane. They have no Hosts.
+func readEachPlane(ctx context.Context, r client.Reader, namespace string) (map[client.ObjectKey]*quorum.Objects, error) {
+	all := &quorum.Objects{Namespace: namespace}
+	var planes []v1alpha1.VirtualizedControlPlane
+	var claims listedClaims
+	steps := append(listSteps(ctx, r, all, client.HasLabels{markers.Cluster}),
+		func() (err error) { planes, err = listPlanes(ctx, r, namespace); return err },
+		func() (err error) { claims, err = listClaims(ctx, r, namespace); return err },
+	)
+	if err := parallel.Do(steps...); err != nil {
 		return nil, err
 	}
 	if err := addUnlabelled(ctx, r, all, planes); err != nil {
 		return nil, err
 	}
 	byKey := splitByPlane(all, planes)
-	return byKey, listClaims(ctx, r, all.Namespace, byKey)
+	claims.assignTo(byKey)
+	return byKey, nil
 }
 
 // splitByPlane assigns a VMI to the control plane of its VM, and a pod to that of its VMI.
@@ -181,7 +197,7 @@ func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane
 	byKey := map[client.ObjectKey]*quorum.Objects{}
 	entry := func(key client.ObjectKey) *quorum.Objects {
 		if byKey[key] == nil {
-			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, Budgets: pdbs[key.Namespace], Hosts: all.Hosts}
+			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, Budgets: pdbs[key.Namespace]}
 		}
 		return byKey[key]
 	}

@@ -42,11 +42,11 @@ func getVolume(ctx context.Context, r client.Reader, key client.ObjectKey) (*cor
 	return &volume, r.Get(ctx, client.ObjectKey{Name: claim.Spec.VolumeName}, &volume, client.UnsafeDisableDeepCopy)
 }
 
-// listVolumeAffinity sets it for all control planes, with one call. Their Claims must cover their namespaces.
-func listVolumeAffinity(ctx context.Context, r client.Reader, planes map[client.ObjectKey]*quorum.Objects) error {
+// listPinnedVolumes returns the volumes that have a node affinity, by name.
+func listPinnedVolumes(ctx context.Context, r client.Reader) (map[string]*corev1.PersistentVolume, error) {
 	var list corev1.PersistentVolumeList
 	if err := r.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil && !isUnavailable(err) {
-		return fmt.Errorf("failed to list volumes: %w", err)
+		return nil, fmt.Errorf("failed to list volumes: %w", err)
 	}
 	pinned := map[string]*corev1.PersistentVolume{}
 	for i := range list.Items {
@@ -54,14 +54,16 @@ func listVolumeAffinity(ctx context.Context, r client.Reader, planes map[client.
 			pinned[list.Items[i].Name] = &list.Items[i]
 		}
 	}
-	for _, o := range planes {
-		for _, name := range usedClaims(o) {
-			if claim := o.Claims[name]; claim != nil {
-				setVolumeAffinity(o, name, pinned[claim.Spec.VolumeName])
-			}
+	return pinned, nil
+}
+
+// setPinnedVolumes is readVolumeAffinity from a list. The control plane's Claims must cover its namespace.
+func setPinnedVolumes(o *quorum.Objects, pinned map[string]*corev1.PersistentVolume) {
+	for _, name := range usedClaims(o) {
+		if claim := o.Claims[name]; claim != nil {
+			setVolumeAffinity(o, name, pinned[claim.Spec.VolumeName])
 		}
 	}
-	return nil
 }
 
 // isUnavailable is true if the object does not exist or may not be read, as with a user's own role.

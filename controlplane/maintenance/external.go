@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -38,7 +39,12 @@ func ReadOthers(ctx context.Context, r client.Reader, now time.Time) (Others, er
 	var pools unstructured.UnstructuredList
 	pools.SetAPIVersion("machineconfiguration.openshift.io/v1")
 	pools.SetKind("MachineConfigPoolList")
-	for _, err := range []error{r.List(ctx, &leases, client.InNamespace(leaseNamespace)), r.List(ctx, &pools)} {
+	var leasesErr, poolsErr error
+	var listing sync.WaitGroup
+	listing.Go(func() { leasesErr = r.List(ctx, &leases, client.InNamespace(leaseNamespace)) })
+	listing.Go(func() { poolsErr = r.List(ctx, &pools) })
+	listing.Wait()
+	for _, err := range []error{leasesErr, poolsErr} {
 		if apierrors.IsForbidden(err) {
 			o.Warnings = append(o.Warnings, "cannot detect drains by other operators: "+err.Error())
 		} else if client.IgnoreNotFound(err) != nil && !meta.IsNoMatchError(err) {

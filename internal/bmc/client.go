@@ -26,6 +26,8 @@ const (
 	browserConnections = 6
 	// MaxResponseBytes limits a response body or a WebSocket message.
 	MaxResponseBytes = 1 << 20
+	// maxExpandedBytes limits a response with the members of a collection.
+	maxExpandedBytes = 64 << 20
 )
 
 // Transport says how to reach a server. The zero value connects directly and trusts the system's CAs.
@@ -48,9 +50,11 @@ type Client struct {
 	authorization string
 	sessionToken  string
 	transport     *http.Transport
+	// pool is nil if the client has connections of its own.
+	pool *Pool
 }
 
-// NewClient makes no request. authorization is the value of that header, or empty.
+// NewClient returns a client with connections of its own. It makes no request. authorization is the value of that header, or empty.
 func NewClient(service Service, authorization string, t Transport) *Client {
 	transport := &http.Transport{TLSClientConfig: t.TLS, Proxy: t.Proxy, DialContext: t.Dial, MaxIdleConnsPerHost: browserConnections}
 	return &Client{service: service, authorization: authorization, transport: transport}
@@ -70,10 +74,10 @@ func (c *Client) Get(ctx context.Context, path string, into any) error {
 	return c.Send(ctx, http.MethodGet, path, nil, into)
 }
 
-// GetExpanded reads a collection together with its members. query may be nil.
-func (c *Client) GetExpanded(ctx context.Context, path string, query url.Values, into any) error {
+// GetExpanded reads a resource together with that many levels of the resources below it. query may be nil.
+func (c *Client) GetExpanded(ctx context.Context, path string, levels int, query url.Values, into any) error {
 	target := c.service.URL(path)
-	target.RawQuery = strings.TrimSuffix("$expand=.&"+query.Encode(), "&")
+	target.RawQuery = strings.TrimSuffix(fmt.Sprintf("$expand=.($levels=%d)&%s", levels, query.Encode()), "&")
 	_, err := c.send(ctx, http.MethodGet, target, nil, into)
 	return err
 }
@@ -86,6 +90,8 @@ func (c *Client) Send(ctx context.Context, method, path string, body, into any) 
 
 // Exchange is [Client.Send] that also returns the header of a successful response.
 func (c *Client) Exchange(ctx context.Context, method, path string, body, into any) (http.Header, error) {
+	ctx, release := c.Reserve(ctx) // so that a change does not wait for its turn again after its check
+	defer release()
 	if method != http.MethodGet {
 		if err := c.checkChange(ctx); err != nil {
 			return nil, err
@@ -102,6 +108,8 @@ func (c *Client) checkChange(ctx context.Context) error {
 }
 
 func (c *Client) send(ctx context.Context, method string, target *url.URL, body, into any) (http.Header, error) {
+	ctx, release := c.Reserve(ctx)
+	defer release()
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	request, err := c.newRequest(ctx, method, target, body)
@@ -117,7 +125,11 @@ func (c *Client) send(ctx context.Context, method string, target *url.URL, body,
 	if response.StatusCode >= http.StatusMultipleChoices {
 		return nil, c.statusError(response)
 	}
-	content, err := io.ReadAll(io.LimitReader(response.Body, MaxResponseBytes))
+	var limit int64 = MaxResponseBytes
+	if isExpanded := target.RawQuery != ""; isExpanded {
+		limit = maxExpandedBytes
+	}
+	content, err := io.ReadAll(io.LimitReader(response.Body, limit))
 	if err == nil && into != nil && response.StatusCode != http.StatusNoContent {
 		err = json.Unmarshal(content, into)
 	}

@@ -41,7 +41,7 @@ var bmcCommands = map[string]string{
 
 // mockBMC reports a system that is off.
 func mockBMC(w http.ResponseWriter, _ *http.Request) {
-	_, _ = io.WriteString(w, `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`)
+	_, _ = io.WriteString(w, `{"PowerState": "Off", "VirtualMedia": {"Members": []}, "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`)
 }
 
 // runOnMember runs a command on a control plane with one member whose BMC is at service. It returns all output.

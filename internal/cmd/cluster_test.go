@@ -81,13 +81,10 @@ func TestNamespaceComesFromFlagOrContext(t *testing.T) {
 // lintedNamespace returns the namespace in which lint lists VMs, or "" for all.
 func lintedNamespace(t *testing.T, line string) string {
 	t.Helper()
-	var listed []string
-	runUntilRequest(t, line, func(_ context.Context, namespace, _ string) error {
-		listed = append(listed, namespace)
-		return errors.New("refused")
-	})
-	require.Len(t, listed, 1)
-	return listed[0]
+	stderr := runUntilRequest(t, line, func(_ context.Context, namespace, _ string) error { return errors.New("refused in " + namespace) })
+	_, namespace, found := strings.Cut(stderr, "failed to list virtualmachines: refused in ")
+	require.True(t, found, stderr)
+	return strings.TrimSpace(namespace)
 }
 
 func TestTimeoutEndsARequest(t *testing.T) {

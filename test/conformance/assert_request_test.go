@@ -131,8 +131,8 @@ func checkProtocolFeatures(t *testing.T, s *testEnv) {
 		require.Equal(t, true, expand[name])
 		require.Equal(t, http.StatusOK, s.get(t, rolesURI+"?$expand="+parameter).Status, parameter)
 	}
-	require.InDelta(t, 2, expand["MaxLevels"], 0)
-	require.Equal(t, http.StatusBadRequest, s.get(t, rolesURI+"?$expand=.($levels=3)").Status)
+	require.InDelta(t, 3, expand["MaxLevels"], 0)
+	require.Equal(t, http.StatusBadRequest, s.get(t, rolesURI+"?$expand=.($levels=4)").Status)
 	require.Equal(t, false, advertised["ExcerptQuery"])
 }
 

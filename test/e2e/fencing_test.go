@@ -85,6 +85,9 @@ func TestOffIsUnknownWhileItCannotBeConfirmed(t *testing.T) {
 	require.Contains(t, unknown.Text, "did not confirm that the VM is off")
 	require.NotEqual(t, off.Header.Get("ETag"), unknown.Header.Get("ETag"))
 
+	asPowerStatusReads := path + "?$expand=.($levels=2)&$select=PowerState,VirtualMedia"
+	require.Contains(t, p.Do(t, Admin, http.MethodGet, asPowerStatusReads, nil).Text, `"PowerState":null`)
+
 	calls := p.Calls.Load()
 	require.Contains(t, p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems?$expand=.", nil).Text, `"PowerState":"Off"`)
 	require.Equal(t, "On", p.Power(t, Admin, "cp1.node-0"))

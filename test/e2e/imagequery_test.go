@@ -98,7 +98,7 @@ func (env *tenantEnv) readEverything(header http.Header) string {
 		}
 	}
 	require.Contains(env.t, all.String(), "TaskAborted")
-	for _, uri := range []string{"Systems?$expand=.($levels=2)", "Managers/cp1.node-1?$expand=*($levels=2)", "Systems/cp1.node-1?$select=Boot/HttpBootUri"} {
+	for _, uri := range []string{"Systems?$expand=.($levels=3)", "Managers/cp1.node-1?$expand=*($levels=2)", "Systems/cp1.node-1?$select=Boot/HttpBootUri"} {
 		response := env.Send(env.t, header, "GET /redfish/v1/"+uri, nil)
 		require.Contains(env.t, response.Text, `"http://127.0.0.1:`, uri)
 		all.WriteString(response.Text)

@@ -65,6 +65,7 @@ func (f *BMCFlags) NewFinder(ctx context.Context, cmd *cobra.Command, c *Connect
 	if err != nil {
 		return nil, err
 	}
+	f.finder.Close()
 	f.finder = bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
 		Service: f.service, Namespace: f.namespace, Transport: f.Transport, Login: login, Quiet: c.isNamed,
 		Report: func(line string) { cmd.PrintErrf("%s: %s\n", Program, text.Printable(line)) },

@@ -54,6 +54,9 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 			if err != nil {
 				return err
 			}
+			if command.BMC != nil {
+				defer func() { command.BMC.finder.Close() }()
+			}
 			if err = command.run(ctx, cmd, connection, args); err != nil && command.BMC != nil {
 				command.BMC.WarnOfOtherCluster(cmd, connection)
 				return command.BMC.Explain(err)

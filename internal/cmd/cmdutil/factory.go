@@ -5,19 +5,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/go-logr/logr"
-	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/spf13/cobra"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
@@ -42,13 +38,13 @@ type Connection struct {
 	Client client.WithWatch
 	// isNamed is true once the command has said which cluster it changes.
 	isNamed bool
-	// namespaces needs no discovery, unlike Client. It is nil in a connection from [Factory].Connect.
+	// namespaces is nil in a connection from [Factory].Connect.
 	namespaces corev1client.NamespaceInterface
 }
 
 // connection makes no request. The result works until ctx is done.
 func (f Factory) connection(ctx context.Context, cmd *cobra.Command, flags kubeconfig.Flags) (*Connection, error) {
-	connection, err := f.connect(ctx, flags)
+	connection, err := f.connect(ctx, flags, func(line string) { cmd.PrintErrf("%s: %s\n", Program, line) })
 	if err != nil {
 		return nil, err
 	}
@@ -62,8 +58,9 @@ func namespaceOf(cmd *cobra.Command) string {
 	return namespace
 }
 
-// connect returns a client whose requests, including watches, time out after a minute at most.
-func (f Factory) connect(ctx context.Context, flags kubeconfig.Flags) (*Connection, error) {
+// connect returns a client whose requests, including watches, time out after a minute at most. report gets a line if
+// the API server is slow to respond.
+func (f Factory) connect(ctx context.Context, flags kubeconfig.Flags, report func(line string)) (*Connection, error) {
 	if f.Connect != nil {
 		return f.Connect(ctx, flags)
 	}
@@ -77,6 +74,7 @@ func (f Factory) connect(ctx context.Context, flags kubeconfig.Flags) (*Connecti
 	config := rest.CopyConfig(cluster.Config)
 	config.Timeout = time.Minute
 	config.QPS = -1
+	config.Wrap(noticeDelay(func() { report("waiting for the API server of cluster " + cluster.String()) }))
 	config.WarningHandler = rest.NoWarnings{}
 	if flags.Timeout > 0 { // a little longer, so that the command's own deadline usually explains the failure
 		config.Timeout = min(config.Timeout, flags.Timeout+time.Second)
@@ -91,23 +89,6 @@ func (f Factory) connect(ctx context.Context, flags kubeconfig.Flags) (*Connecti
 		return nil, fmt.Errorf("failed to connect to the cluster: %w", err)
 	}
 	return &Connection{Cluster: *cluster, Client: c, namespaces: core.Namespaces()}, nil
-}
-
-// newClient ends discovery requests with ctx. controller-runtime sends them without the caller's context.
-func newClient(ctx context.Context, config *rest.Config) (client.WithWatch, error) {
-	discovery := rest.CopyConfig(config)
-	discovery.Wrap(func(next http.RoundTripper) http.RoundTripper {
-		return promhttp.RoundTripperFunc(func(r *http.Request) (*http.Response, error) { return next.RoundTrip(r.WithContext(ctx)) })
-	})
-	httpClient, err := rest.HTTPClientFor(discovery)
-	if err != nil {
-		return nil, err
-	}
-	mapper, err := apiutil.NewDynamicRESTMapper(discovery, httpClient)
-	if err != nil {
-		return nil, err
-	}
-	return client.NewWithWatch(config, client.Options{Scheme: hosting.Scheme(), Mapper: mapper})
 }
 
 // LoadCluster is [kubeconfig.Flags.Load] with the program's user agent.

@@ -38,7 +38,7 @@ func TestDiscoveryEndsWithTheCommand(t *testing.T) {
 			if !interrupts {
 				flags.Timeout = time.Millisecond
 			}
-			c, err := Factory{Env: func(string) (string, bool) { return "", false }}.connect(ctx, flags)
+			c, err := Factory{Env: func(string) (string, bool) { return "", false }}.connect(ctx, flags, func(string) {})
 			require.NoError(t, err)
 			require.Error(t, c.Client.List(ctx, &corev1.NodeList{}))
 		})

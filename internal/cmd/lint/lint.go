@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -83,7 +84,7 @@ func readInventory(ctx context.Context, c client.Reader, namespace string) (_ *v
 		nodes     corev1.NodeList
 		kubeVirts kubevirtv1.KubeVirtList
 	)
-	for _, l := range []listing{
+	listings := []listing{
 		{"virtualmachines", &vms, namespace, ""},
 		{"virtualmachineinstances", &vmis, namespace, ""},
 		{"poddisruptionbudgets", &budgets, namespace, ""},
@@ -92,8 +93,14 @@ func readInventory(ctx context.Context, c client.Reader, namespace string) (_ *v
 		{"persistentvolumes", &volumes, metav1.NamespaceAll, "node-local disks were not checked"},
 		{"nodes", &nodes, metav1.NamespaceAll, "node topology and node-local disks were not checked"},
 		{"kubevirts", &kubeVirts, metav1.NamespaceAll, "migration on KubeVirt updates was not checked"},
-	} {
-		err := c.List(ctx, l.into, client.InNamespace(l.namespace))
+	}
+	failures := make([]error, len(listings))
+	_ = parallel.Each(listings, func(i int, l listing) error { // each failure is judged below
+		failures[i] = c.List(ctx, l.into, client.InNamespace(l.namespace))
+		return nil
+	})
+	for i, l := range listings {
+		err := failures[i]
 		isAbsent := apierrors.IsNotFound(err) || meta.IsNoMatchError(err)
 		switch {
 		case err == nil:

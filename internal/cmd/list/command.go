@@ -65,6 +65,7 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 	if err != nil {
 		return err
 	}
+	finder.PreferSharedLogin = true // one request then reads all VMs
 	namespace := f.scope(c)
 	targets, err := finder.Select(ctx, f.vms.Selection, namespace)
 	if apierrors.IsForbidden(err) && namespace == "" {
@@ -73,7 +74,6 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 	if err != nil {
 		return err
 	}
-	finder.PreferSharedLogin = true // each other login costs a Secret, a password hash and a connection
 	queries, err := ask(ctx, finder, targets)
 	if err != nil {
 		return err

@@ -33,7 +33,6 @@ type row struct {
 	BootOverride *bootOverride `json:"bootOverride,omitempty"`
 }
 
-// condition is also decoded from Redfish, whose names differ only in case.
 type condition struct {
 	Severity   string `json:"severity"`
 	Message    string `json:"message"`

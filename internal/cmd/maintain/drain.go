@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
@@ -76,17 +77,25 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 	affected := slices.DeleteFunc(known(cluster.Groups), func(g *quorum.Group) bool {
 		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) == nil
 	})
-	guardReachable := c.probeGuard(ctx, cluster)
-	blockers := drainBlockers(cluster, nodes, guardReachable)
-	trial := &evictionTrial{client: c.Client, guardReachable: ptr.Deref(guardReachable, false)}
-	if len(blockers) == 0 { // otherwise the guard would only repeat them
-		if err := trial.run(ctx, affected, nodes); err != nil {
-			return nil, err
+	var guardReachable *bool
+	var blockers []problem.Problem
+	var stranded []string
+	trial := &evictionTrial{client: c.Client}
+	findBlockers := func() error {
+		guardReachable = c.probeGuard(ctx, cluster)
+		if blockers = drainBlockers(cluster, nodes, guardReachable); len(blockers) > 0 {
+			return nil // the guard would only repeat them
 		}
+		trial.guardReachable = ptr.Deref(guardReachable, false)
+		err := trial.run(ctx, affected, nodes)
 		blockers = trial.blockers
+		return err
+	}
+	if err := parallel.Do(findBlockers, func() error { stranded = c.describeStranded(ctx, cluster, nodes); return nil }); err != nil {
+		return nil, err
 	}
 	warnings := slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), cluster.Warnings(nodes), describeLocalDisks(cluster, nodes),
-		c.describeStranded(ctx, cluster, nodes), trial.warnings())
+		stranded, trial.warnings())
 	return &DrainCheck{
 		Nodes: nodes, Safe: len(blockers) == 0, Blockers: known(problem.Messages(blockers)), blockers: blockers,
 		ControlPlanes: c.describePlanes(affected, guardReachable),

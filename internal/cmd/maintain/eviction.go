@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -28,42 +29,58 @@ type evictionTrial struct {
 	forbidden []string
 }
 
+// attempt is the dry-run eviction of one member.
+type attempt struct {
+	group  *quorum.Group
+	member *quorum.Member
+
+	isForbidden bool
+	// denial is the API server's answer, or nil.
+	denial error
+}
+
 // run tries the members on the nodes that could go first.
 func (t *evictionTrial) run(ctx context.Context, groups []*quorum.Group, nodes []string) error {
+	var attempts []*attempt
 	for _, g := range groups {
 		for _, m := range g.Members {
 			canGo := !quorum.Drains{}.Check(g, m).Exists()
-			if !canGo || !m.MayVote() || m.Pod == nil || !slices.Contains(nodes, m.Host) {
-				continue
+			if canGo && m.MayVote() && m.Pod != nil && slices.Contains(nodes, m.Host) {
+				attempts = append(attempts, &attempt{group: g, member: m})
 			}
-			if err := t.try(ctx, g, m); err != nil {
-				return err
-			}
+		}
+	}
+	if err := parallel.Each(attempts, func(_ int, a *attempt) error { return t.try(ctx, a) }); err != nil {
+		return err
+	}
+	for _, a := range attempts {
+		name := a.group.Namespace + "/" + a.member.Name
+		if a.isForbidden {
+			t.forbidden = append(t.forbidden, name)
+		}
+		if a.denial != nil && t.stopsDrain(a.denial.Error(), a.group, a.member) {
+			t.blockers = append(t.blockers, problem.New(problem.DryRunDenied, fmt.Sprintf("a dry-run eviction of %s failed: %v", name, a.denial), ""))
 		}
 	}
 	return nil
 }
 
-func (t *evictionTrial) try(ctx context.Context, g *quorum.Group, m *quorum.Member) error {
+func (t *evictionTrial) try(ctx context.Context, a *attempt) error {
+	pod := a.member.Pod
 	// An access review comes first, because a webhook's denial can have the same status code as a denied permission.
-	allowed, err := permission.IsAllowed(ctx, t.client, permission.Permission{Verb: "create", Resource: "pods/eviction", Name: m.Pod.Name}, g.Namespace)
+	allowed, err := permission.IsAllowed(ctx, t.client, permission.Permission{Verb: "create", Resource: "pods/eviction", Name: pod.Name}, a.group.Namespace)
 	if err != nil {
 		return err
 	}
-	name := g.Namespace + "/" + m.Name
-	if !allowed {
-		t.forbidden = append(t.forbidden, name)
+	if a.isForbidden = !allowed; a.isForbidden {
 		return nil
 	}
 	// Webhooks look for the dry run in either the query or the body, so both have it.
 	eviction := &policyv1.Eviction{
-		ObjectMeta:    metav1.ObjectMeta{Namespace: m.Pod.Namespace, Name: m.Pod.Name},
+		ObjectMeta:    metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
 		DeleteOptions: &metav1.DeleteOptions{DryRun: []string{metav1.DryRunAll}},
 	}
-	err = client.IgnoreNotFound(t.client.SubResource("eviction").Create(ctx, m.Pod, eviction, client.DryRunAll))
-	if err != nil && t.stopsDrain(err.Error(), g, m) {
-		t.blockers = append(t.blockers, problem.New(problem.DryRunDenied, fmt.Sprintf("a dry-run eviction of %s failed: %v", name, err), ""))
-	}
+	a.denial = client.IgnoreNotFound(t.client.SubResource("eviction").Create(ctx, pod, eviction, client.DryRunAll))
 	return ctx.Err()
 }
 

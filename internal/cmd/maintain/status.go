@@ -21,6 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
@@ -42,10 +43,17 @@ var errNotFound = errors.New("not found")
 // Status reports on the control planes in scope, their nodes and active maintenance. Without permission to read the
 // whole cluster it reports what the namespace shows.
 func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
-	r, err := c.clusterStatus(ctx, scope)
-	if apierrors.IsForbidden(err) {
-		r, err = c.namespaceStatus(ctx, scope)
-	}
+	var r *Report
+	var unfinished []string
+	err := parallel.Do(
+		func() (err error) {
+			if r, err = c.clusterStatus(ctx, scope); apierrors.IsForbidden(err) {
+				r, err = c.namespaceStatus(ctx, scope)
+			}
+			return err
+		},
+		func() (err error) { unfinished, err = c.describeUnfinishedChanges(ctx, scope); return err },
+	)
 	switch {
 	case apierrors.IsForbidden(err) && scope.Namespace == "":
 		return nil, fmt.Errorf("permission denied for all namespaces; name yours with --namespace: %w", firstStatusError(err))
@@ -54,12 +62,11 @@ func (c runner) Status(ctx context.Context, scope Scope) (*Report, error) {
 	case scope.Name != "" && len(r.ControlPlanes) == 0:
 		return nil, fmt.Errorf("control plane %q %w in %s", scope.Name, errNotFound, cmp.Or(scope.Namespace, "any namespace"))
 	}
-	unfinished, err := c.describeUnfinishedChanges(ctx, scope)
 	r.Warnings = append(known(r.Warnings), unfinished...)
-	return r, err
+	return r, nil
 }
 
-// firstStatusError shortens the errors of several lists that failed for one cause.
+// firstStatusError leaves only the API server's message, which names the resource.
 func firstStatusError(err error) error {
 	if status, ok := errors.AsType[*apierrors.StatusError](err); ok {
 		return status
@@ -72,13 +79,17 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 	if err != nil {
 		return nil, err
 	}
-	active, err := c.listActive(ctx, cluster.Hosts)
+	selected := *cluster
+	selected.Groups = scope.filter(cluster.Groups)
+	var active []v1alpha1.HostMaintenance
+	var guardReachable *bool
+	err = parallel.Do(
+		func() (err error) { active, err = c.listActive(ctx, cluster.Hosts); return err },
+		func() error { guardReachable = c.probeGuard(ctx, &selected); return nil },
+	)
 	if err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
-	selected := *cluster
-	selected.Groups = scope.filter(cluster.Groups)
-	guardReachable := c.probeGuard(ctx, &selected)
 	r := &Report{ControlPlanes: c.describePlanes(selected.Groups, guardReachable), Nodes: []Node{}, Maintenances: []Maintenance{}}
 	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
 	for _, name := range nodes {
@@ -226,7 +237,17 @@ const noLeader = "no controller holds the leader Lease; unless one runs with --l
 // readCluster fails if one of nodes does not exist.
 func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maintenance.Cluster, err error) {
 	cluster = &maintenance.Cluster{}
-	if cluster.Groups, cluster.Hosts, err = hosting.Groups(ctx, c.Client, c.Now()); err != nil {
+	now := c.Now()
+	var isLeaderless bool
+	err = parallel.Do(
+		func() (err error) {
+			cluster.Groups, cluster.Hosts, err = hosting.Groups(ctx, c.Client, now)
+			return err
+		},
+		func() (err error) { cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, now); return err },
+		func() error { isLeaderless = maintenance.Leaderless(ctx, c.Client, now); return nil },
+	)
+	if err != nil {
 		return nil, err
 	}
 	for _, name := range nodes {
@@ -234,12 +255,11 @@ func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maint
 			return nil, fmt.Errorf("node %q not found", name)
 		}
 	}
-	cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, c.Now())
 	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Hosts)...)
-	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
+	if isLeaderless {
 		cluster.Others.Warnings = append(cluster.Others.Warnings, noLeader+"maintenance is stalled and only PDBs protect control planes")
 	}
-	return cluster, err
+	return cluster, nil
 }
 
 // probeGuard returns whether evictions reach the guard, or nil if that is unknown. It adds a warning unless they do.

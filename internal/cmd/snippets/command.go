@@ -13,10 +13,13 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -82,10 +85,12 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	f.addTo(cmd)
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		finder := bmcaccess.NewFinder(c.Client, c.Cluster, bmcaccess.Options{
+		reader := prefetch.New(c.Client) // the finder needs the same Secrets
+		finder := bmcaccess.NewFinder(reader, c.Cluster, bmcaccess.Options{
 			Namespace: f.serverNamespace, Transport: factory.BMCTransport(&tls.Config{MinVersion: tls.VersionTLS12}), Quiet: true, Report: func(string) {},
 		})
-		return f.run(ctx, cmd, c, finder)
+		defer finder.Close()
+		return f.run(ctx, cmd, c.Namespace, reader, finder)
 	}})
 	return cmdutil.ControlPlaneType.AcceptFrom(1, cmd)
 }
@@ -124,8 +129,12 @@ func (f *snippetFlags) addTo(cmd *cobra.Command) {
 			"created separately.")
 }
 
-func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, finder *bmcaccess.Finder) error {
-	plane, err := f.read(ctx, cmd, c, f.name)
+func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, namespace string, c client.Reader, finder *bmcaccess.Finder) error {
+	var plane *ControlPlane
+	err := parallel.Do(
+		func() (err error) { plane, err = f.read(ctx, cmd, c, namespace, f.name); return err },
+		func() error { _ = finder.FindServer(ctx); return nil }, // the finder keeps the result for askServer
+	)
 	if err != nil {
 		return err
 	}
@@ -138,11 +147,11 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	if err := s.findWrittenHosts(f.dir); err != nil {
 		return fmt.Errorf("--dir: %w; nothing was written", err)
 	}
-	if err := s.findSharedMACs(ctx, c.Client); err != nil {
-		return err
-	}
-	s.askServer(ctx, finder, time.Now().Add(settleTime))
-	if err := ctx.Err(); err != nil {
+	err = parallel.Do(
+		func() error { return s.findSharedMACs(ctx, c) },
+		func() error { s.askServer(ctx, finder, time.Now().Add(settleTime)); return ctx.Err() },
+	)
+	if err != nil {
 		return err
 	}
 	s.warn()

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
 )
 
 // Selection selects members of a VirtualizedControlPlane, worker VMs in its namespace, or both.
@@ -42,9 +45,9 @@ type machine struct {
 	loginErr error
 }
 
-// Read gets the selected VMs, with one API request for the control plane, one for all workers, up to two per VM and
-// one per disk.
-func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, error) {
+// Read gets the selected VMs with their Secrets and claims, in a number of round trips that does not grow with them.
+func Read(ctx context.Context, reader client.Reader, s Selection) (*ControlPlane, error) {
+	c := prefetch.New(reader)
 	plane, err := s.planeOrPlaceholder(ctx, c)
 	if err != nil {
 		return nil, err
@@ -53,9 +56,6 @@ func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, err
 	workers, err := p.listWorkers(ctx, c, s.Workers)
 	if err != nil {
 		return nil, err
-	}
-	if s.Name == "" {
-		p.borrowAddresses(ctx, c, workers)
 	}
 	known := members.Names(plane)
 	for i := range workers {
@@ -67,10 +67,54 @@ func Read(ctx context.Context, c client.Reader, s Selection) (*ControlPlane, err
 	if err := p.readMembers(ctx, c, s); err != nil {
 		return nil, err
 	}
-	if err := p.readWorkers(ctx, c, s, workers); err != nil {
+	p.addWorkers(s, workers)
+	var reading sync.WaitGroup
+	secrets, claims := p.referencedObjects()
+	reading.Go(func() { c.Load(ctx, prefetch.BMCSecrets, secrets) })
+	reading.Go(func() { c.Load(ctx, prefetch.Claims, claims) })
+	if s.Name == "" {
+		p.borrowAddresses(ctx, c, workers)
+	}
+	reading.Wait()
+	if err := p.readLoginsAndDisks(ctx, c); err != nil {
 		return nil, err
 	}
 	return p, nil
+}
+
+// referencedObjects returns what readLoginsAndDisks reads.
+func (p *ControlPlane) referencedObjects() (secrets, claims []client.ObjectKey) {
+	add := func(machines []*machine, plane *v1alpha1.VirtualizedControlPlane) {
+		for _, m := range machines {
+			secrets = append(secrets, client.ObjectKey{Namespace: p.Namespace, Name: m.BMCSecretName})
+			claims = append(claims, prefetch.Keys(p.Namespace, m.ClaimNames(plane)...)...)
+		}
+	}
+	add(p.Members, p.VirtualizedControlPlane)
+	add(p.Workers, nil)
+	return secrets, claims
+}
+
+func (p *ControlPlane) readLoginsAndDisks(ctx context.Context, c client.Reader) error {
+	for _, m := range p.Members {
+		if err := m.ReadDisks(ctx, c, p.VirtualizedControlPlane); err != nil {
+			return fmt.Errorf("member %s: %w", m.Name, err)
+		}
+		if err := m.readLogin(ctx, c, bmc.MemberLogin); err != nil {
+			return fmt.Errorf("member %s: %w", m.Name, err)
+		}
+	}
+	for _, m := range p.Workers {
+		if m.BMCSecretName != "" {
+			if err := m.readLogin(ctx, c, bmc.VMLogin); err != nil {
+				return fmt.Errorf("VM %s: %w", m.Name, err)
+			}
+		}
+		if err := m.ReadDisks(ctx, c, nil); err != nil {
+			return fmt.Errorf("VM %s: %w", m.Name, err)
+		}
+	}
+	return nil
 }
 
 func (s Selection) planeOrPlaceholder(ctx context.Context, c client.Reader) (*v1alpha1.VirtualizedControlPlane, error) {
@@ -80,33 +124,21 @@ func (s Selection) planeOrPlaceholder(ctx context.Context, c client.Reader) (*v1
 	return s.ReadPlane(ctx, c)
 }
 
-func (p *ControlPlane) readMembers(ctx context.Context, c client.Reader, s Selection) error {
-	for _, name := range members.Names(p.VirtualizedControlPlane) {
-		if !s.Includes(name) {
-			continue
-		}
-		m, err := p.readMember(ctx, c, name, s.BMC)
+// readMembers gets only the VMs.
+func (p *ControlPlane) readMembers(ctx context.Context, c *prefetch.Reader, s Selection) error {
+	names := slices.DeleteFunc(members.Names(p.VirtualizedControlPlane), func(name string) bool { return !s.Includes(name) })
+	c.Load(ctx, prefetch.VMs, prefetch.Keys(p.Namespace, names...))
+	for _, name := range names {
+		member, err := members.Read(ctx, c, p.VirtualizedControlPlane, name)
 		if err != nil {
 			return fmt.Errorf("member %s: %w", name, err)
 		}
+		m := &machine{Member: member}
+		m.Address.Service = cmp.Or(s.BMC, m.Address.Service)
+		m.BMCAddress = m.Address.String()
 		p.Members = append(p.Members, m)
 	}
 	return nil
-}
-
-// readMember gets the VM, its claims and its Secret.
-func (p *ControlPlane) readMember(ctx context.Context, c client.Reader, name string, service bmc.Service) (*machine, error) {
-	member, err := members.Read(ctx, c, p.VirtualizedControlPlane, name)
-	if err != nil {
-		return nil, err
-	}
-	m := &machine{Member: member}
-	m.Address.Service = cmp.Or(service, m.Address.Service)
-	m.BMCAddress = m.Address.String()
-	if err := m.ReadDisks(ctx, c, p.VirtualizedControlPlane); err != nil {
-		return nil, err
-	}
-	return m, m.readLogin(ctx, c, bmc.MemberLogin)
 }
 
 // readLogin sets the credentials from the VM's Secret, if the rule accepts that.

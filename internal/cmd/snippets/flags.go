@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
@@ -45,9 +46,9 @@ func (f *memberFlags) validate(cmd *cobra.Command) (err error) {
 	return nil
 }
 
-func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection, name string) (*ControlPlane, error) {
-	plane, err := Read(ctx, c.Client, Selection{
-		Selection: members.Selection{Namespace: c.Namespace, Name: name, Members: f.members}, BMC: f.service,
+func (f *memberFlags) read(ctx context.Context, cmd *cobra.Command, c client.Reader, namespace, name string) (*ControlPlane, error) {
+	plane, err := Read(ctx, c, Selection{
+		Selection: members.Selection{Namespace: namespace, Name: name, Members: f.members}, BMC: f.service,
 		Workers: f.workers, Login: bmc.Login{Username: f.username, Password: f.password},
 	})
 	if err != nil {

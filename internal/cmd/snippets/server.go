@@ -55,7 +55,8 @@ func (s *snippet) findCA(ctx context.Context, finder *bmcaccess.Finder) {
 
 // checkBMCs logs in to each host's BMC with the credentials that are printed. It fails if the server gives no verdict.
 func (s *snippet) checkBMCs(ctx context.Context, finder *bmcaccess.Finder, settled time.Time) error {
-	for _, h := range s.Hosts {
+	accesses := make([]*bmcaccess.Access, len(s.Hosts))
+	for i, h := range s.Hosts {
 		finder.Login = bmcaccess.Login{} // the VM's own
 		if h.BMCSecretName == "" {
 			finder.Login.Authorization = h.Authorization()
@@ -64,27 +65,27 @@ func (s *snippet) checkBMCs(ctx context.Context, finder *bmcaccess.Finder, settl
 		if slices.Contains(s.Members, h.machine) {
 			target.Plane = s.VirtualizedControlPlane
 		}
-		access, err := finder.Find(ctx, target)
-		if err != nil {
-			return err
-		}
-		err = readSystem(ctx, access, settled)
-		switch {
-		case access.Login.IsSharedAndRejected(err): // more attempts would only lock the user out
-			return fmt.Errorf("the server rejects --username and --password-file: %w", err)
-		case isRefusal(err):
-			h.bmcProblem = "the BMC does not work: " + err.Error()
-		case err != nil:
+		var err error
+		if accesses[i], err = finder.Find(ctx, target); err != nil {
 			return err
 		}
 	}
-	return nil
+	return bmcaccess.Each(accesses, func(i int, access *bmcaccess.Access) error {
+		err := readSystem(ctx, access, settled)
+		if access.Login.IsSharedAndRejected(err) {
+			return fmt.Errorf("the server rejects --username and --password-file: %w", err)
+		}
+		if isRefusal(err) {
+			s.Hosts[i].bmcProblem = "the BMC does not work: " + err.Error()
+			return nil
+		}
+		return err
+	})
 }
 
 // readSystem repeats a refused request until settled, because snippets often runs right after a VM or a password was created.
 func readSystem(ctx context.Context, access *bmcaccess.Access, settled time.Time) error {
-	c := access.NewClient()
-	defer c.CloseIdleConnections()
+	c := access.Client()
 	var refusal error
 	err := wait.PollUntilContextCancel(ctx, settleTime/10, true, func(ctx context.Context) (bool, error) {
 		refusal = access.ReadSystem(ctx, c, &struct{}{})

@@ -61,8 +61,8 @@ func (p *ControlPlane) borrowAddresses(ctx context.Context, c client.Reader, wor
 	}
 }
 
-// readWorkers leaves the BMC address and credentials empty if they are unknown, because not every snippet needs them.
-func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selection, vms []kubevirtv1.VirtualMachine) error {
+// addWorkers leaves the BMC address and credentials empty if they are unknown, because not every snippet needs them.
+func (p *ControlPlane) addWorkers(s Selection, vms []kubevirtv1.VirtualMachine) {
 	service := cmp.Or(s.BMC, p.service())
 	for i := range vms {
 		vm := &vms[i]
@@ -79,17 +79,8 @@ func (p *ControlPlane) readWorkers(ctx context.Context, c client.Reader, s Selec
 			m.Address = bmc.AddressOf(service, vm.Namespace, vm.Name)
 			m.BMCAddress = m.Address.String()
 		}
-		if m.BMCSecretName != "" {
-			if err := m.readLogin(ctx, c, bmc.VMLogin); err != nil {
-				return fmt.Errorf("VM %s: %w", vm.Name, err)
-			}
-		}
-		if err := m.ReadDisks(ctx, c, nil); err != nil {
-			return fmt.Errorf("VM %s: %w", vm.Name, err)
-		}
 		p.Workers = append(p.Workers, m)
 	}
-	return nil
 }
 
 // service returns the members' BMC server, or "".

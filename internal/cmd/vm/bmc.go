@@ -20,7 +20,7 @@ type targetBMC struct {
 	client *bmc.Client
 }
 
-func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.NewClient()} }
+func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.Client()} }
 
 // computerSystem holds what the commands read of a ComputerSystem.
 type computerSystem struct {
@@ -104,7 +104,10 @@ func explainConnection(err error) error {
 
 func (b targetBMC) systemPath() string { return b.access.Address.Path() }
 
-func (b targetBMC) drivePath() string { return b.systemPath() + "/VirtualMedia/Cd" }
+// driveID names the drive that the commands use.
+const driveID = "Cd"
+
+func (b targetBMC) drivePath() string { return b.systemPath() + "/VirtualMedia/" + driveID }
 
 // readSystemAndImage returns an empty image unless one is inserted.
 func (b targetBMC) readSystemAndImage(ctx context.Context) (system computerSystem, image string, err error) {

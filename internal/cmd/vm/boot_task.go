@@ -82,6 +82,8 @@ func (b *bootOperation) startTask(ctx context.Context) (monitor string, err erro
 				return err
 			}
 		}
+		ctx, release := b.client.Reserve(ctx)
+		defer release()
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -172,7 +174,9 @@ func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure e
 
 // cancelTask describes the outcome.
 func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
+	ctx, release := b.client.Reserve(context.WithoutCancel(ctx)) // the other VMs may all be cancelling too
+	defer release()
+	ctx, cancel := context.WithTimeout(ctx, cleanupTimeout)
 	defer cancel()
 	err := b.retry(ctx, func(ctx context.Context) error { return b.client.Send(ctx, http.MethodDelete, monitor, nil, nil) })
 	switch {

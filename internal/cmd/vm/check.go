@@ -47,6 +47,7 @@ func checkEach(ctx context.Context, trackers []*tracker, c change, lines *log.Lo
 	if failed != "" {
 		return failed, nil
 	}
+	findSiblings(trackers)
 	for _, line := range c.accepted.describeUnknown(publishedRisks(trackers)) {
 		lines.Print("warning: " + line)
 	}
@@ -57,7 +58,7 @@ func checkEach(ctx context.Context, trackers []*tracker, c change, lines *log.Lo
 	}
 	return runAll(trackers, func(t *tracker) error {
 		t.accepted = c.accepted
-		return t.checkChange(ctx, c, t.risksOf(c.action, trackers))
+		return t.checkChange(ctx, c, t.risksOf(c.action))
 	}), nil
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -42,12 +43,23 @@ type fleetPlane struct {
 // only narrow their members, so that no mistake in it reaches another VM.
 func selectFleet(ctx context.Context, c client.Reader, selector labels.Selector) (fleet []*fleetPlane, err error) {
 	var vms kubevirtv1.VirtualMachineList
-	if err := c.List(ctx, &vms, client.HasLabels{markers.Cluster}); err != nil {
-		return nil, fmt.Errorf("failed to list the VMs of all namespaces: %w", err)
-	}
 	var planes v1alpha1.VirtualizedControlPlaneList
-	if err := c.List(ctx, &planes); err != nil && !meta.IsNoMatchError(err) {
-		return nil, fmt.Errorf("failed to list the control planes of all namespaces: %w", err)
+	err = parallel.Do(
+		func() error {
+			if err := c.List(ctx, &vms, client.HasLabels{markers.Cluster}); err != nil {
+				return fmt.Errorf("failed to list the VMs of all namespaces: %w", err)
+			}
+			return nil
+		},
+		func() error {
+			if err := c.List(ctx, &planes); err != nil && !meta.IsNoMatchError(err) {
+				return fmt.Errorf("failed to list the control planes of all namespaces: %w", err)
+			}
+			return nil
+		},
+	)
+	if err != nil {
+		return nil, err
 	}
 	managed := map[client.ObjectKey]*v1alpha1.VirtualizedControlPlane{}
 	for i := range planes.Items {

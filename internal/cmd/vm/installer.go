@@ -89,7 +89,6 @@ func (i *Installer) Check(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 // checkSuccessor fails if a new VM in the place of this one could not boot the image, and warns if that is unknown.
 func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string, err error) {
 	b := t.connect()
-	defer b.client.CloseIdleConnections()
 	system, err := b.readForChange(ctx)
 	if err != nil {
 		return "", fmt.Errorf("member %s: %w", t.Name, err)

@@ -60,14 +60,13 @@ type permission struct {
 // confirmation judges the selection as a whole, once its systems have been read. It returns the user's consent for it.
 type confirmation func(risk.Action, []*tracker) (consent, error)
 
-// apply runs an operation on all VMs in parallel. It changes nothing unless all pass their checks; after that, one
+// apply runs an operation on all VMs at once, since only the requests in flight are limited. It changes nothing unless all pass their checks; after that, one
 // failure does not stop the others.
 func (vms targets) apply(ctx context.Context, out io.Writer, c change) error {
 	lines := log.New(out, "", 0) // it serializes the VMs' writes
 	trackers := make([]*tracker, len(vms))
 	for i, t := range vms {
 		trackers[i] = &tracker{targetBMC: t.connect(), report: cmdutil.Progress(func(line string) { lines.Printf("%s: %s", t.Name, line) })}
-		defer trackers[i].client.CloseIdleConnections()
 		trackers[i].operation = c.create(trackers[i])
 	}
 	if err := checkAll(ctx, trackers, c, lines); err != nil {
@@ -119,6 +118,8 @@ type tracker struct {
 	// before is the system before the change. It is stale once the user has been asked, which can take any time.
 	before  computerSystem
 	isStale bool
+	// siblings are the selected VMs of its control plane, including itself.
+	siblings []*tracker
 	// isUnchecked is true if a check could not be made.
 	isUnchecked bool
 	// outlook says what the VM will do after the change, or is "".

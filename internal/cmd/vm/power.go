@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -112,17 +113,36 @@ type MemberPower struct {
 }
 
 // readPower fails unless all VMs' BMCs answer.
-func (vms targets) readPower(ctx context.Context) (report PowerReport, err error) {
-	for _, m := range vms {
-		b := m.connect()
-		system, image, err := b.readSystemAndImage(ctx)
-		b.client.CloseIdleConnections()
-		if err != nil {
-			return PowerReport{}, fmt.Errorf("VM %s: %w", m.Name, err)
+func (vms targets) readPower(ctx context.Context) (PowerReport, error) {
+	summaries, err := vms.readSummaries(ctx)
+	if err != nil {
+		return PowerReport{}, err
+	}
+	return vms.reportPower(summaries)
+}
+
+func (vms targets) readSummaries(ctx context.Context) ([]bmcaccess.Summary, error) {
+	accesses := make([]*bmcaccess.Access, len(vms))
+	for i, t := range vms {
+		accesses[i] = t.access
+	}
+	return bmcaccess.ReadSummaries(ctx, accesses)
+}
+
+// reportPower takes a summary for each VM, and fails if one has an error.
+func (vms targets) reportPower(summaries []bmcaccess.Summary) (report PowerReport, err error) {
+	for i, t := range vms {
+		system := &summaries[i]
+		if system.Err != nil {
+			return PowerReport{}, fmt.Errorf("VM %s: %w", t.Name, explainConnection(system.Err))
 		}
-		report.Members = append(report.Members, MemberPower{
-			Name: m.Name, PowerState: system.power(), Image: image, BMCAddress: m.access.Published, NextBoot: system.Oem.KubeVirt.NextBoot,
-		})
+		m := MemberPower{Name: t.Name, PowerState: system.Power(), BMCAddress: t.access.Published, NextBoot: system.Oem.KubeVirt.NextBoot}
+		for _, drive := range system.VirtualMedia.Members {
+			if drive.ID == driveID && drive.Inserted {
+				m.Image = drive.Image
+			}
+		}
+		report.Members = append(report.Members, m)
 	}
 	return report, nil
 }

@@ -44,11 +44,11 @@ func (f *powerFlags) runOnFleet(ctx context.Context, cmd *cobra.Command, c *cmdu
 	if err != nil {
 		return err
 	}
-	if err := checkFleetLogin(ctx, fleet); err != nil {
-		return err
-	}
 	if f.action == "status" {
 		return f.writeFleetStatus(ctx, cmd, fleet)
+	}
+	if err := checkFleetLogin(ctx, fleet); err != nil {
+		return err
 	}
 	lines := log.New(cmd.OutOrStdout(), "", 0) // it serializes the control planes' writes
 	var running sync.WaitGroup
@@ -76,10 +76,15 @@ func (f *powerFlags) readFleet(ctx context.Context, cmd *cobra.Command, c *cmdut
 	case len(fleet) == 0:
 		return nil, errors.New("no namespace has a control plane with VMs")
 	}
+	var selected []bmcaccess.Target
 	for _, p := range fleet {
 		if f.action == "on" {
 			p.err = p.keepStartable()
 		}
+		selected = append(selected, p.selected...)
+	}
+	finder.Prepare(ctx, selected)
+	for _, p := range fleet {
 		if p.err == nil {
 			p.vms, p.err = readTargets(ctx, finder, p.selected)
 		}
@@ -91,10 +96,7 @@ func (f *powerFlags) readFleet(ctx context.Context, cmd *cobra.Command, c *cmdut
 func checkFleetLogin(ctx context.Context, fleet []*fleetPlane) error {
 	for _, p := range fleet {
 		if i := slices.IndexFunc(p.vms, func(t *target) bool { return t.access.Login.IsShared() }); i >= 0 {
-			b := p.vms[i].connect()
-			err := b.checkSharedLogin(ctx)
-			b.client.CloseIdleConnections()
-			return err
+			return p.vms[i].connect().checkSharedLogin(ctx)
 		}
 	}
 	return nil
@@ -118,12 +120,21 @@ func (f *powerFlags) changePlane(ctx context.Context, out io.Writer, p *fleetPla
 }
 
 func (f *powerFlags) writeFleetStatus(ctx context.Context, cmd *cobra.Command, fleet []*fleetPlane) error {
+	var vms targets
+	for _, p := range fleet {
+		vms = append(vms, p.vms...)
+	}
+	summaries, err := vms.readSummaries(ctx)
+	if err != nil {
+		return err
+	}
 	all := PowerReport{Members: []MemberPower{}}
 	for _, p := range fleet {
 		var report PowerReport
 		if p.err == nil {
-			report, p.err = p.vms.readPower(ctx)
+			report, p.err = p.vms.reportPower(summaries)
 		}
+		summaries = summaries[len(p.vms):]
 		if p.err != nil {
 			cmdutil.Warn(cmd, text.Printable(p.key.String()+": "+p.err.Error()))
 		}
@@ -132,7 +143,7 @@ func (f *powerFlags) writeFleetStatus(ctx context.Context, cmd *cobra.Command, f
 			all.Members = append(all.Members, m)
 		}
 	}
-	err := f.output.Write(cmd.OutOrStdout(), all, func(w io.Writer) error { return all.writeText(w, f.output, "MEMBER") })
+	err = f.output.Write(cmd.OutOrStdout(), all, func(w io.Writer) error { return all.writeText(w, f.output, "MEMBER") })
 	return errors.Join(err, failuresOf(fleet, "read"))
 }
 

@@ -35,7 +35,7 @@ func namesOf(all []*tracker) (names []string) {
 // planesLosingQuorum names the control planes that, by the server's count, cannot spare the VMs.
 func planesLosingQuorum(action risk.Action, all []*tracker) (planes []string) {
 	for _, t := range all {
-		if slices.ContainsFunc(t.risksOf(action, all), func(r risk.Risk) bool { return r.ID == risk.QuorumLoss }) {
+		if slices.ContainsFunc(t.risksOf(action), func(r risk.Risk) bool { return r.ID == risk.QuorumLoss }) {
 			planes = append(planes, string(t.before.Oem.KubeVirt.ControlPlane))
 		}
 	}

@@ -11,15 +11,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // riskRemedies replaces the resolutions for which there is a flag.
 var riskRemedies = map[risk.ID]string{risk.InstallerRepeats: "If nothing on the disk boots, use --disk-first."}
 
-// risksOf returns what the server says about sending the action to this VM, as one of all.
-func (t *tracker) risksOf(action risk.Action, all []*tracker) (risks []risk.Risk) {
+// risksOf returns what the server says about sending the action to this VM, together with its siblings.
+func (t *tracker) risksOf(action risk.Action) (risks []risk.Risk) {
 	for _, r := range t.before.Oem.KubeVirt.Risks {
-		if slices.Contains(r.Actions, action) && t.countSiblingsWith(r.ID, all) >= r.MinSystems {
+		if slices.Contains(r.Actions, action) && t.countSiblingsWith(r.ID) >= r.MinSystems {
 			r.Resolution = cmp.Or(riskRemedies[r.ID], r.Resolution)
 			risks = append(risks, r)
 		}
@@ -28,18 +29,28 @@ func (t *tracker) risksOf(action risk.Action, all []*tracker) (risks []risk.Risk
 }
 
 // countSiblingsWith counts the VMs of this one's control plane that have the risk, including this one.
-func (t *tracker) countSiblingsWith(id risk.ID, all []*tracker) (n int) {
-	for _, other := range all {
-		if t.isSiblingOf(other) && other.before.hasRisk(id) {
+func (t *tracker) countSiblingsWith(id risk.ID) (n int) {
+	for _, other := range t.siblings {
+		if other.before.hasRisk(id) {
 			n++
 		}
 	}
 	return n
 }
 
-// isSiblingOf can compare names, because the VMs of a change are in one namespace.
-func (t *tracker) isSiblingOf(other *tracker) bool {
-	return t.before.Oem.KubeVirt.ControlPlane == other.before.Oem.KubeVirt.ControlPlane
+// findSiblings can compare the names of control planes, because the VMs of a change are in one namespace.
+func findSiblings(all []*tracker) {
+	byPlane := map[oem.NullableString][]*tracker{}
+	for _, t := range all {
+		plane := t.before.Oem.KubeVirt.ControlPlane
+		byPlane[plane] = append(byPlane[plane], t)
+	}
+	for _, t := range all {
+		t.siblings = []*tracker{t}
+		if plane := t.before.Oem.KubeVirt.ControlPlane; plane != "" {
+			t.siblings = byPlane[plane]
+		}
+	}
 }
 
 func (r computerSystem) hasRisk(id risk.ID) bool {
@@ -91,7 +102,7 @@ func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) 
 		return errors.New("nothing was changed; the answer was not yes")
 	}
 	for _, t := range trackers {
-		t.acceptShown(trackers)
+		t.acceptShown()
 		t.isStale = true
 	}
 	return nil
@@ -99,13 +110,13 @@ func askForConsent(ctx context.Context, trackers []*tracker, ask cmdutil.Asker) 
 
 // acceptShown accepts the risks that the question has named for this VM. The loss of quorum is accepted for a control plane:
 // a member that did not have this risk gains it when the others go down.
-func (t *tracker) acceptShown(all []*tracker) {
+func (t *tracker) acceptShown() {
 	t.accepted = t.accepted.withAll(t.unaccepted)
 	for _, r := range t.unaccepted {
 		t.noteShown(r.Message)
 	}
-	losesQuorum := slices.ContainsFunc(all, func(other *tracker) bool {
-		return t.isSiblingOf(other) && slices.Contains(idsOf(other.unaccepted), risk.QuorumLoss)
+	losesQuorum := slices.ContainsFunc(t.siblings, func(other *tracker) bool {
+		return slices.Contains(idsOf(other.unaccepted), risk.QuorumLoss)
 	})
 	if losesQuorum && !t.accepted.covers(risk.QuorumLoss) {
 		t.accepted = t.accepted.with(risk.QuorumLoss)

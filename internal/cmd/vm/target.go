@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
 )
 
 // target is a VM that a command works on through its BMC. It need not be a member.
@@ -49,11 +50,11 @@ func selectMembers(ctx context.Context, c client.Reader, s members.Selection) (s
 	if err := s.CheckNames(names); err != nil {
 		return nil, err
 	}
+	names = slices.DeleteFunc(names, func(name string) bool { return !s.Includes(name) })
+	vms := prefetch.New(c)
+	vms.Load(ctx, prefetch.VMs, prefetch.Keys(plane.Namespace, names...))
 	for _, name := range names {
-		if !s.Includes(name) {
-			continue
-		}
-		m, err := members.Read(ctx, c, plane, name)
+		m, err := members.Read(ctx, vms, plane, name)
 		if err != nil {
 			return nil, fmt.Errorf("member %s: %w", name, err)
 		}
@@ -85,6 +86,7 @@ func selectMemberSystems(ctx context.Context, finder *bmcaccess.Finder, s member
 
 // readTargets treats a member the same however it was selected.
 func readTargets(ctx context.Context, finder *bmcaccess.Finder, selected []bmcaccess.Target) (all targets, err error) {
+	finder.Prepare(ctx, selected)
 	for _, s := range selected {
 		t := &target{Name: s.VM.Name, VM: s.VM}
 		if t.access, err = finder.Find(ctx, s); err != nil {

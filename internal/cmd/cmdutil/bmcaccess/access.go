@@ -15,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
 
 // ErrNotExposed means that the server does not show a VM to the login.
@@ -22,7 +23,7 @@ var ErrNotExposed = errors.New("the server does not expose it")
 
 // Access is the way to one VM's BMC.
 type Access struct {
-	// Address works with [Access.NewClient]. Published is the BMC address for other clients.
+	// Address works with [Access.Client]. Published is the BMC address for other clients.
 	Address   bmc.Address
 	Published string
 	Login     Login
@@ -35,12 +36,36 @@ type Access struct {
 	matched *atomic.Bool
 }
 
-// NewClient returns a client with connections of its own. It sends a change only after [Access.Verify], each time,
-// because a VM can be recreated while a command waits or retries.
+// Client returns a client on the connection that the finder's VMs share. It sends a change only after [Access.Verify],
+// each time, because a VM can be recreated while a command waits or retries.
+func (a *Access) Client() *bmc.Client {
+	c := a.route.pool.Client(a.Login.Authorization)
+	c.BeforeChange = a.Verify
+	return c
+}
+
+// NewClient is [Access.Client] with connections of its own, as streams and WebSockets need.
 func (a *Access) NewClient() *bmc.Client {
 	c := bmc.NewClient(a.Address.Service, a.Login.Authorization, a.route.transport)
 	c.BeforeChange = a.Verify
 	return c
+}
+
+// Each is [parallel.Each] for VMs. The first one with a shared login goes alone, and its failure ends the work, so that a
+// wrong password is sent only once.
+func Each(all []*Access, work func(i int, a *Access) error) error {
+	first := slices.IndexFunc(all, func(a *Access) bool { return a.Login.IsShared() })
+	if first >= 0 {
+		if err := work(first, all[first]); err != nil {
+			return err
+		}
+	}
+	return parallel.Each(all, func(i int, a *Access) error {
+		if i == first {
+			return nil
+		}
+		return work(i, a)
+	})
 }
 
 // ReadSystem decodes the VM's ComputerSystem, or returns [ErrOtherVM]. If the VM is not exposed, the error says how to

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/portforward"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
 )
 
@@ -36,7 +37,8 @@ type Options struct {
 // Finder remembers what it has read. It is not safe for concurrent use.
 type Finder struct {
 	Options
-	reader  client.Reader
+	// reader is nil without Kubernetes.
+	reader  *prefetch.Reader
 	cluster kubeconfig.Cluster
 	// forward is replaced in tests.
 	forward func(config *rest.Config, namespace, service string, port int32) dialFunc
@@ -46,7 +48,7 @@ type Finder struct {
 	serverErr error
 	shared    *Login
 	sharedErr error
-	routes    map[routeKey]route
+	routes    map[routeKey]chosenRoute
 	reported  map[string]bool
 	matched   atomic.Bool
 }
@@ -55,10 +57,36 @@ type dialFunc = func(ctx context.Context, network, address string) (net.Conn, er
 
 // NewFinder makes no request. c may be nil if the options have a service and a login.
 func NewFinder(c client.Reader, cluster kubeconfig.Cluster, o Options) *Finder {
-	return &Finder{
-		Options: o, reader: c, cluster: cluster, forward: portforward.Dialer,
-		routes: map[routeKey]route{}, reported: map[string]bool{},
+	f := &Finder{Options: o, cluster: cluster, forward: portforward.Dialer, routes: map[routeKey]chosenRoute{}, reported: map[string]bool{}}
+	if c != nil {
+		f.reader = prefetch.New(c)
 	}
+	return f
+}
+
+// Close ends the connections that the finder's accesses share. f may be nil.
+func (f *Finder) Close() {
+	if f == nil {
+		return
+	}
+	for _, r := range f.routes {
+		if r.err == nil {
+			r.pool.Close()
+		}
+	}
+}
+
+// Prepare reads at once what [Finder.Find] would read for one target after another. Find reports any error.
+func (f *Finder) Prepare(ctx context.Context, targets []Target) {
+	if len(targets) == 0 || f.reader == nil || f.preferredLogin(ctx) != nil {
+		return
+	}
+	secrets := make([]client.ObjectKey, len(targets))
+	for i, t := range targets {
+		name, _, _ := t.ownSecret()
+		secrets[i] = client.ObjectKey{Namespace: t.VM.Namespace, Name: name}
+	}
+	f.reader.Load(ctx, prefetch.BMCSecrets, secrets)
 }
 
 // Find returns the way to a VM's BMC. It sends no credentials, so it does not tell whether the VM is exposed.
@@ -92,24 +120,40 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 // HasMatch reports whether the server has shown any of the selected VMs. f may be nil.
 func (f *Finder) HasMatch() bool { return f != nil && f.matched.Load() }
 
-// Connect returns a client for the server as a whole.
-func (f *Finder) Connect(ctx context.Context) (_ *bmc.Client, err error) {
-	login := &f.Login
-	if login.Authorization == "" {
-		login, err = f.sharedLogin(ctx)
-		if f.hasNoServer(err) {
-			return nil, fmt.Errorf("%w, because %w", ErrNoLogin, err)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%w: %w; use --username, or name a VM that has its own Secret", ErrNoLogin, err)
-		}
-	}
-	r, err := f.findRoute(ctx, routeKey{borrowed: login.origin == borrowed})
+// Connect returns a client for the server as a whole, with connections of its own.
+func (f *Finder) Connect(ctx context.Context) (*bmc.Client, error) {
+	r, login, err := f.findForAll(ctx)
 	if err != nil {
 		return nil, err
 	}
-	f.announce(ctx, r, *login)
 	return bmc.NewClient(r.service, login.Authorization, r.transport), nil
+}
+
+// sharedClient is [Finder.Connect] on the connection that the accesses share.
+func (f *Finder) sharedClient(ctx context.Context) (*bmc.Client, error) {
+	r, login, err := f.findForAll(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return r.pool.Client(login.Authorization), nil
+}
+
+// findForAll returns a route and a login that are not tied to one VM.
+func (f *Finder) findForAll(ctx context.Context) (r route, login *Login, err error) {
+	login = &f.Login
+	if login.Authorization == "" {
+		login, err = f.sharedLogin(ctx)
+		if f.hasNoServer(err) {
+			return r, nil, fmt.Errorf("%w, because %w", ErrNoLogin, err)
+		}
+		if err != nil {
+			return r, nil, fmt.Errorf("%w: %w; use --username, or name a VM that has its own Secret", ErrNoLogin, err)
+		}
+	}
+	if r, err = f.findRoute(ctx, routeKey{borrowed: login.origin == borrowed}); err == nil {
+		f.announce(ctx, r, *login)
+	}
+	return r, login, err
 }
 
 func (f *Finder) announce(ctx context.Context, r route, login Login) {

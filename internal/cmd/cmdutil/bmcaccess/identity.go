@@ -68,7 +68,7 @@ func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into any) err
 	return system.checkComplete()
 }
 
-// Verify fails if [Access.ReadForChange] does. The client of [Access.NewClient] calls it before each change.
+// Verify fails if [Access.ReadForChange] does. The client of [Access.Client] calls it before each change.
 func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
 	return a.ReadForChange(ctx, c, &struct{}{})
 }
@@ -82,7 +82,7 @@ func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmc.Cl
 // VerifyServer is [Access.Verify] when no VM is selected. It judges the server by its first system, if it shows any.
 func VerifyServer(ctx context.Context, c *bmc.Client) error {
 	var page struct{ Members []evidence }
-	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", url.Values{"$top": {"1"}}, &page); err != nil {
+	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", 1, url.Values{"$top": {"1"}}, &page); err != nil {
 		return err
 	}
 	if len(page.Members) == 0 || page.Members[0].Oem.KubeVirt.Name == "" { // it may be deleted during the expansion

@@ -59,13 +59,8 @@ const (
 
 // findLogin prefers the VM's own, which can do the least.
 func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
-	if f.Login.Authorization != "" {
-		return f.Login, nil
-	}
-	if f.PreferSharedLogin {
-		if login, err := f.sharedLogin(ctx); err == nil {
-			return *login, nil
-		}
+	if login := f.preferredLogin(ctx); login != nil {
+		return *login, nil
 	}
 	login, ownErr := f.ownLogin(ctx, t)
 	if ownErr == nil {
@@ -82,22 +77,42 @@ func (f *Finder) findLogin(ctx context.Context, t Target) (Login, error) {
 	return *shared, nil
 }
 
+// preferredLogin returns the login that comes before a VM's own, or nil.
+func (f *Finder) preferredLogin(ctx context.Context) *Login {
+	if f.Login.Authorization != "" {
+		return &f.Login
+	}
+	if !f.PreferSharedLogin {
+		return nil
+	}
+	login, _ := f.sharedLogin(ctx) // findLogin reports the error, if the VM has no login either
+	return login
+}
+
 // hasNoServer reports whether a login from the user would not help either, because there is nothing to send it to.
 func (f *Finder) hasNoServer(err error) bool {
 	return errors.Is(err, install.ErrNotInstalled) && f.Service == ""
 }
 
-func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {
-	name, rule := t.Status().BMCSecretName, bmc.MemberLogin
-	if name == "" {
-		named := record.LoginOf(t.VM.Namespace, t.VM.Name, t.VM.Annotations)
-		if err := named.Check(); err != nil {
-			return Login{}, err
-		}
-		name, rule = named.Secret, bmc.VMLogin
+// ownSecret returns the name of the VM's BMC Secret, and the rule that this must meet.
+func (t Target) ownSecret() (name string, rule func(*corev1.Secret) (bmc.Login, error), err error) {
+	if name := t.Status().BMCSecretName; name != "" {
+		return name, bmc.MemberLogin, nil
 	}
-	if name == "" {
-		return Login{}, errors.New("the VM has no BMC Secret")
+	named := record.LoginOf(t.VM.Namespace, t.VM.Name, t.VM.Annotations)
+	if err := named.Check(); err != nil {
+		return "", nil, err
+	}
+	if named.Secret == "" {
+		return "", nil, errors.New("the VM has no BMC Secret")
+	}
+	return named.Secret, bmc.VMLogin, nil
+}
+
+func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {
+	name, rule, err := t.ownSecret()
+	if err != nil {
+		return Login{}, err
 	}
 	var secret corev1.Secret
 	if err := f.reader.Get(ctx, client.ObjectKey{Namespace: t.VM.Namespace, Name: name}, &secret); err != nil {

@@ -26,6 +26,14 @@ type route struct {
 	forwarded bool
 	// published is the URL for other clients, if that may differ.
 	published bmc.Service
+	// pool is nil until the route is probed or chosen. The transport must not change after that.
+	pool *bmc.Pool
+}
+
+func (r *route) open() {
+	if r.pool == nil {
+		r.pool = bmc.NewPool(r.service, r.transport)
+	}
 }
 
 func (r route) String() string {
@@ -43,20 +51,25 @@ type routeKey struct {
 	borrowed    bool
 }
 
+// chosenRoute also remembers a failure, which could otherwise cost a timeout for each control plane.
+type chosenRoute struct {
+	route
+	err error
+}
+
 func (f *Finder) findRoute(ctx context.Context, key routeKey) (route, error) {
-	if r, found := f.routes[key]; found {
-		return r, nil
+	chosen, found := f.routes[key]
+	if !found {
+		if chosen.route, chosen.err = f.chooseRoute(ctx, key); chosen.err == nil {
+			chosen.open()
+		}
+		f.routes[key] = chosen
 	}
-	r, err := f.chooseRoute(ctx, key)
-	if err == nil {
-		f.routes[key] = r
-	}
-	return r, err
+	return chosen.route, chosen.err
 }
 
 func (f *Finder) chooseRoute(ctx context.Context, key routeKey) (route, error) {
-	isAllGiven := f.Service != "" && !key.borrowed && f.hasTrustFlag()
-	if isAllGiven || f.reader == nil {
+	if f.isServerGiven() && !key.borrowed || f.reader == nil {
 		return f.direct(f.Service), nil
 	}
 	err := f.FindServer(ctx)
@@ -142,6 +155,9 @@ func (f *Finder) serverRoutes() (routes []route) {
 	return routes
 }
 
+// isServerGiven reports whether the user has said where the server is, and how to verify it.
+func (f *Finder) isServerGiven() bool { return f.Service != "" && f.hasTrustFlag() }
+
 func (f *Finder) hasTrustFlag() bool {
 	return f.Transport.TLS.RootCAs != nil || f.Transport.TLS.InsecureSkipVerify
 }
@@ -203,17 +219,19 @@ func firstToAnswer(ctx context.Context, routes []route) (route, error) {
 	return route{}, errors.Join(failures...)
 }
 
-// probe reads the service root, without credentials.
-func (r route) probe(ctx context.Context) error {
+// probe reads the service root, without credentials. Later requests reuse its connection.
+func (r *route) probe(ctx context.Context) error {
 	timeout := probeTimeout
 	if r.forwarded {
 		timeout = forwardTimeout
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	c := bmc.NewClient(r.service, "", r.transport)
-	defer c.CloseIdleConnections()
-	err := c.Get(ctx, bmc.ServiceRoot, &struct{}{})
+	r.open()
+	err := r.pool.Client("").Get(ctx, bmc.ServiceRoot, &struct{}{})
+	if err != nil {
+		r.pool.Close()
+	}
 	if failure, ok := errors.AsType[*url.Error](err); ok {
 		return failure.Err // the caller names the route
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
 
 // server is what the caller may read of a trusted installation.
@@ -36,6 +37,14 @@ func (f *Finder) findServer(ctx context.Context) (*server, error) {
 	return f.server, f.serverErr
 }
 
+// findServerEarly looks for the server if every way to a VM will need it, so that this overlaps with other requests.
+func (f *Finder) findServerEarly(ctx context.Context) {
+	wantsSharedLogin := f.PreferSharedLogin && f.Login.Authorization == ""
+	if !f.isServerGiven() || wantsSharedLogin {
+		_, _ = f.findServer(ctx) // the result is remembered
+	}
+}
+
 func (f *Finder) readServer(ctx context.Context) (*server, error) {
 	namespace, err := f.findNamespace(ctx)
 	if err != nil {
@@ -49,12 +58,20 @@ func (f *Finder) readServer(ctx context.Context) (*server, error) {
 		return nil, fmt.Errorf("there is no Deployment %s/%s (see --server-namespace)", namespace, install.ServerName)
 	}
 	s := &server{Workload: workload}
-	s.exposure, err = workload.ReadExposure(ctx) // a Service is enough
-	if !s.chooseService() {
+	err = parallel.Do(
+		func() (err error) {
+			s.exposure, err = workload.ReadExposure(ctx)
+			return err
+		},
+		func() error {
+			s.config, _ = workload.ReadConfiguration(ctx) // without it, TLS is assumed and tokens are not
+			s.certificate = s.readCertificate(ctx)
+			return nil
+		},
+	)
+	if !s.chooseService() { // a Service is enough
 		return nil, cmp.Or(err, fmt.Errorf("no Service in namespace %s leads to the server", namespace))
 	}
-	s.config, _ = workload.ReadConfiguration(ctx) // without it, TLS is assumed and tokens are not
-	s.certificate = s.readCertificate(ctx)
 	return s, nil
 }
 

@@ -15,6 +15,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -27,8 +28,8 @@ var ErrNoSystem = errors.New("not found, or hidden from this login (see kubevirt
 // ErrNoNamespace is returned even if only one VM has the name, because that could be another tenant's.
 var ErrNoNamespace = errors.New("with BMC credentials alone, --namespace is required, as in: vm/NAME -n NAMESPACE")
 
-// pageSize keeps a page below [bmc.MaxResponseBytes].
-const pageSize = 500
+// pageSize stays below the number of links that the server expands in one response.
+const pageSize = 10_000
 
 // system has what selecting VMs through Redfish needs of a ComputerSystem.
 type system struct {
@@ -79,34 +80,39 @@ func (f *Finder) getSystems(ctx context.Context, namespace string, names []strin
 	if namespace == "" {
 		return nil, ErrNoNamespace
 	}
-	c, err := f.Connect(ctx)
+	c, err := f.sharedClient(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer c.CloseIdleConnections()
 	systems := make([]system, len(names))
-	for i, name := range names {
+	get := func(i int, name string) error {
 		if err := c.Get(ctx, bmc.AddressOf(c.Service(), namespace, name).Path(), &systems[i]); err != nil && !bmc.HasStatus(err, http.StatusNotFound) {
-			return nil, err
+			return err
 		}
 		if vm := systems[i].Oem.KubeVirt; vm.Namespace != namespace || vm.Name != name {
-			return nil, fmt.Errorf("VM %s in namespace %s: %w", name, namespace, ErrNoSystem)
+			return fmt.Errorf("VM %s in namespace %s: %w", name, namespace, ErrNoSystem)
 		}
+		return nil
+	}
+	if err := get(0, names[0]); err != nil { // alone, so that a wrong password is sent only once
+		return nil, err
+	}
+	if err := parallel.Each(names[1:], func(i int, name string) error { return get(i+1, name) }); err != nil {
+		return nil, err
 	}
 	return systems, nil
 }
 
 // listSystems returns those of all namespaces if namespace is empty.
 func (f *Finder) listSystems(ctx context.Context, namespace string) (all []system, err error) {
-	c, err := f.Connect(ctx)
+	c, err := f.sharedClient(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer c.CloseIdleConnections()
 	for more := true; more; {
 		var page struct{ Members []system }
 		query := url.Values{"$select": {systemFields}, "$top": {strconv.Itoa(pageSize)}, "$skip": {strconv.Itoa(len(all))}}
-		if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", query, &page); err != nil {
+		if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", 1, query, &page); err != nil {
 			return nil, err
 		}
 		all = append(all, page.Members...)

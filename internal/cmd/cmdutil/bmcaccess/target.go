@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -71,21 +73,38 @@ func (f *Finder) Select(ctx context.Context, s Selection, namespace string) ([]T
 	if f.reader == nil {
 		return f.selectSystems(ctx, s, namespace)
 	}
-	vms, err := s.readVMs(ctx, f.reader, namespace)
+	var targets []Target
+	err := parallel.Do(
+		func() (err error) {
+			targets, err = s.readTargets(ctx, prefetch.New(f.reader.Reader), namespace) // a selection is never answered from memory
+			return err
+		},
+		func() error { f.findServerEarly(ctx); return nil },
+	)
+	return targets, err
+}
+
+func (s Selection) readTargets(ctx context.Context, c *prefetch.Reader, namespace string) ([]Target, error) {
+	vms, err := s.readVMs(ctx, c, namespace)
 	if err != nil {
 		return nil, err
 	}
+	planes := make([]client.ObjectKey, len(vms))
+	for i := range vms {
+		planes[i] = planeOf(&vms[i])
+	}
+	c.Load(ctx, prefetch.ControlPlanes, planes)
 	targets := make([]Target, len(vms))
 	for i := range vms {
 		targets[i].VM = &vms[i]
-		if err := targets[i].readPlane(ctx, f.reader); err != nil {
+		if targets[i].Plane, err = readPlane(ctx, c, planes[i]); err != nil {
 			return nil, fmt.Errorf("failed to read the control plane of VM %s: %w", vms[i].Name, err)
 		}
 	}
 	return targets, nil
 }
 
-func (s Selection) readVMs(ctx context.Context, c client.Reader, namespace string) ([]kubevirtv1.VirtualMachine, error) {
+func (s Selection) readVMs(ctx context.Context, c *prefetch.Reader, namespace string) ([]kubevirtv1.VirtualMachine, error) {
 	if len(s.Names) == 0 {
 		var list kubevirtv1.VirtualMachineList
 		err := c.List(ctx, &list, &client.ListOptions{Namespace: namespace, LabelSelector: s.Labels})
@@ -95,6 +114,7 @@ func (s Selection) readVMs(ctx context.Context, c client.Reader, namespace strin
 		return list.Items, err
 	}
 	names := s.sortedNames()
+	c.Load(ctx, prefetch.VMs, prefetch.Keys(namespace, names...))
 	vms := make([]kubevirtv1.VirtualMachine, len(names))
 	for i, name := range names {
 		if err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &vms[i]); err != nil {
@@ -104,22 +124,24 @@ func (s Selection) readVMs(ctx context.Context, c client.Reader, namespace strin
 	return vms, nil
 }
 
-// readPlane goes by the owner or else the label, because a member may have lost either.
-func (t *Target) readPlane(ctx context.Context, c client.Reader) error {
-	name := t.VM.Labels[markers.Cluster]
-	if owner := metav1.GetControllerOf(t.VM); owner != nil && owner.Kind == "VirtualizedControlPlane" {
+// planeOf goes by the owner or else the label, because a member may have lost either. The name is empty for another VM.
+func planeOf(vm *kubevirtv1.VirtualMachine) client.ObjectKey {
+	name := vm.Labels[markers.Cluster]
+	if owner := metav1.GetControllerOf(vm); owner != nil && owner.Kind == "VirtualizedControlPlane" {
 		name = owner.Name
 	}
-	if name == "" {
-		return nil
+	return client.ObjectKey{Namespace: vm.Namespace, Name: name}
+}
+
+// readPlane returns nil if there is none to see. A tenant may use a member without being allowed to read its control plane.
+func readPlane(ctx context.Context, c client.Reader, key client.ObjectKey) (*v1alpha1.VirtualizedControlPlane, error) {
+	if key.Name == "" {
+		return nil, nil
 	}
 	var plane v1alpha1.VirtualizedControlPlane
-	err := c.Get(ctx, client.ObjectKey{Namespace: t.VM.Namespace, Name: name}, &plane)
-	if err == nil {
-		t.Plane = &plane
+	err := c.Get(ctx, key, &plane)
+	if IsUnavailable(err) {
+		return nil, nil
 	}
-	if IsUnavailable(err) { // a tenant may use a member without being allowed to read its control plane
-		return nil
-	}
-	return err
+	return &plane, err
 }

@@ -13,6 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
 
 // Exposure is how clients reach the server.
@@ -61,11 +63,12 @@ func (w *Workload) ReadExposure(ctx context.Context) (x Exposure, err error) {
 	var services corev1.ServiceList
 	var ingresses networkingv1.IngressList
 	routes := unstructured.UnstructuredList{Object: map[string]any{"apiVersion": "route.openshift.io/v1", "kind": "RouteList"}}
-	for _, list := range []client.ObjectList{&services, &ingresses, &routes} {
-		if failure := w.reader.List(ctx, list, client.InNamespace(w.Namespace)); !isAbsent(failure) {
-			err = cmp.Or(err, failure)
+	err = parallel.Each([]client.ObjectList{&services, &ingresses, &routes}, func(_ int, list client.ObjectList) error {
+		if err := w.reader.List(ctx, list, client.InNamespace(w.Namespace)); !isAbsent(err) {
+			return err
 		}
-	}
+		return nil
+	})
 	x.Services = slices.DeleteFunc(services.Items, func(s corev1.Service) bool {
 		return len(s.Spec.Selector) == 0 || !labels.SelectorFromSet(s.Spec.Selector).Matches(labels.Set(w.Spec.Template.Labels))
 	})

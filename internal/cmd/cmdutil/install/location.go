@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
@@ -53,16 +54,25 @@ func (e AmbiguousError) Error() string {
 // Locate makes up to three requests, and takes what it may not read for absent.
 func Locate(ctx context.Context, c client.Reader) (Location, error) {
 	var servers appsv1.DeploymentList
-	err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": ServerName})
-	if isFailure(err) {
-		return Location{}, fmt.Errorf("failed to find the installation: %w", err)
-	}
-	seesAllServers := err == nil
+	var seesAllServers bool
+	var bound string
+	err := parallel.Do(
+		func() error {
+			err := c.List(ctx, &servers, client.MatchingFields{"metadata.name": ServerName})
+			if seesAllServers = err == nil; isFailure(err) {
+				return err
+			}
+			return nil
+		},
+		func() (err error) {
+			bound, err = boundNamespace(ctx, c)
+			return err
+		},
+	)
 	var namespaces []string
 	for i := range servers.Items {
 		namespaces = append(namespaces, servers.Items[i].Namespace)
 	}
-	bound, err := boundNamespace(ctx, c)
 	switch {
 	case err != nil:
 		return Location{}, fmt.Errorf("failed to find the installation: %w", err)

@@ -13,11 +13,16 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
 )
 
+// ClaimNames returns the claims that [Member.ReadDisks] reads.
+func (m *Member) ClaimNames(plane *v1alpha1.VirtualizedControlPlane) []string {
+	return (&member.Objects{Name: m.Name, Plane: plane, VM: m.VM}).ClaimNames()
+}
+
 // ReadDisks sets Data from the VM and its claims, because the status is out of date while the controller is down. plane
 // is nil for a VM that is no member.
 func (m *Member) ReadDisks(ctx context.Context, c client.Reader, plane *v1alpha1.VirtualizedControlPlane) error {
 	o := &member.Objects{Name: m.Name, Plane: plane, VM: m.VM, Claims: map[string]*corev1.PersistentVolumeClaim{}}
-	for _, name := range o.ClaimNames() {
+	for _, name := range m.ClaimNames(plane) {
 		var claim corev1.PersistentVolumeClaim
 		err := c.Get(ctx, client.ObjectKey{Namespace: m.VM.Namespace, Name: name}, &claim)
 		if apierrors.IsForbidden(err) {

@@ -1,0 +1,83 @@
+package bmc
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptrace"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+)
+
+const (
+	// maxConnections matters only behind a proxy without HTTP/2. Otherwise one connection carries all requests.
+	maxConnections = 16
+	// A connection that stays silent is replaced after pingAfter plus pingTimeout, because its replica may be on a node that
+	// has gone down. A timeout of a request does not end an HTTP/2 connection.
+	pingAfter   = 15 * time.Second
+	pingTimeout = 15 * time.Second
+)
+
+// Pool is the connection that the clients of many VMs share, whatever their logins. It has at most [parallel.Limit]
+// requests in flight, and further ones wait their turn.
+type Pool struct {
+	service   Service
+	transport *http.Transport
+	slots     chan struct{}
+
+	// The first request dials, and the others wait for dialed. They would otherwise open a connection each, because
+	// net/http cannot know yet that the server speaks HTTP/2.
+	isDialing  atomic.Bool
+	dialed     chan struct{}
+	markDialed func()
+}
+
+// NewPool makes no request.
+func NewPool(service Service, t Transport) *Pool {
+	p := &Pool{service: service, slots: make(chan struct{}, parallel.Limit), dialed: make(chan struct{})}
+	p.markDialed = sync.OnceFunc(func() { close(p.dialed) })
+	p.transport = &http.Transport{
+		TLSClientConfig: t.TLS.Clone(), // net/http adds HTTP/2 to it, which a WebSocket cannot use
+		Proxy:           t.Proxy, DialContext: t.Dial, ForceAttemptHTTP2: true,
+		MaxConnsPerHost: maxConnections, MaxIdleConnsPerHost: maxConnections,
+		HTTP2: &http.HTTP2Config{SendPingTimeout: pingAfter, PingTimeout: pingTimeout},
+	}
+	return p
+}
+
+// Client is [NewClient] on the pool's connection. It is for short requests, and not for streams or WebSockets.
+func (p *Pool) Client(authorization string) *Client {
+	return &Client{service: p.service, authorization: authorization, transport: p.transport, pool: p}
+}
+
+// Close ends the connections that are not in use.
+func (p *Pool) Close() { p.transport.CloseIdleConnections() }
+
+// reservationKey marks a context that holds a slot of the pool.
+type reservationKey struct{ pool *Pool }
+
+// Reserve waits for the client's turn, or until ctx ends. Until release is called, the requests that use the returned
+// context are sent at once, and must follow one another. Call it before a timeout begins that must not include the wait.
+func (c *Client) Reserve(ctx context.Context) (_ context.Context, release func()) {
+	p := c.pool
+	if p == nil || ctx.Value(reservationKey{p}) != nil {
+		return ctx, func() {}
+	}
+	select {
+	case p.slots <- struct{}{}:
+	case <-ctx.Done():
+		return ctx, func() {}
+	}
+	ctx = context.WithValue(ctx, reservationKey{p}, true)
+	if p.isDialing.CompareAndSwap(false, true) {
+		hooks := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { p.markDialed() }}
+		return httptrace.WithClientTrace(ctx, hooks), func() { p.markDialed(); <-p.slots }
+	}
+	select {
+	case <-p.dialed:
+	case <-ctx.Done():
+	}
+	return ctx, func() { <-p.slots }
+}

@@ -1,0 +1,85 @@
+package bmc
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"strconv"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+)
+
+func TestPoolSendsEachClientsOwnLoginOverOneConnection(t *testing.T) {
+	var connections atomic.Int32
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = w.Write([]byte(`"` + r.Header.Get("Authorization") + `"`))
+	}))
+	server.EnableHTTP2 = true
+	server.Config.ConnState = func(_ net.Conn, state http.ConnState) {
+		if state == http.StateNew {
+			connections.Add(1)
+		}
+	}
+	server.StartTLS()
+	defer server.Close()
+	pool := NewPool(Service(server.URL), Transport{TLS: server.Client().Transport.(*http.Transport).TLSClientConfig})
+	defer pool.Close()
+
+	sent, received := make([]string, 3*parallel.Limit), make([]string, 3*parallel.Limit)
+	require.NoError(t, parallel.Each(sent, func(i int, _ string) error {
+		sent[i] = Login{Username: "vm", Password: strconv.Itoa(i)}.Authorization()
+		return pool.Client(sent[i]).Get(t.Context(), ServiceRoot, &received[i])
+	}))
+	require.Equal(t, sent, received)
+	require.EqualValues(t, 1, connections.Load())
+}
+
+var errUnreachable = errors.New("unreachable")
+
+func unreachablePool() *Pool {
+	return NewPool("https://bmc.example.test", Transport{Dial: func(context.Context, string, string) (net.Conn, error) { return nil, errUnreachable }})
+}
+
+func TestPoolDoesNotHoldRequestsBackAfterAFailedDial(t *testing.T) {
+	pool := unreachablePool()
+	for range parallel.Limit + 1 {
+		require.ErrorIs(t, pool.Client("").Get(t.Context(), ServiceRoot, nil), errUnreachable)
+	}
+}
+
+func TestRequestBeyondTheLimitWaitsForItsTurnOrItsContext(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := unreachablePool().Client("")
+		require.Error(t, c.Get(t.Context(), ServiceRoot, nil))
+		var reserved context.Context
+		var release func()
+		for range parallel.Limit {
+			reserved, release = c.Reserve(t.Context())
+		}
+		require.ErrorIs(t, c.Get(reserved, ServiceRoot, nil), errUnreachable, "a reservation needs no second turn")
+
+		var ended atomic.Int32
+		var running sync.WaitGroup
+		interrupted, interrupt := context.WithCancel(t.Context())
+		for _, ctx := range []context.Context{interrupted, t.Context()} {
+			running.Go(func() {
+				_ = c.Get(ctx, ServiceRoot, nil)
+				ended.Add(1)
+			})
+		}
+		for want, step := range []func(){func() {}, interrupt, release} {
+			step()
+			synctest.Wait()
+			require.EqualValues(t, want, ended.Load())
+		}
+		running.Wait()
+	})
+}
