@@ -82,7 +82,7 @@ func TestNamespaceComesFromFlagOrContext(t *testing.T) {
 func lintedNamespace(t *testing.T, line string) string {
 	t.Helper()
 	stderr := runUntilRequest(t, line, func(_ context.Context, namespace, _ string) error { return errors.New("refused in " + namespace) })
-	_, namespace, found := strings.Cut(stderr, "failed to list virtualmachines: refused in ")
+	_, namespace, found := strings.Cut(stderr, "failed to list virtualmachines: refused in")
 	require.True(t, found, stderr)
 	return strings.TrimSpace(namespace)
 }
