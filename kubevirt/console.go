@@ -142,14 +142,7 @@ func historyError(err error) error {
 // maxConsoleUses is how many records are kept, and the size of a page of Events.
 const maxConsoleUses = 500
 
-// LogConsoleUse is RecordChange with a record for ConsoleUses.
-func (s *system) LogConsoleUse(c redfish.ChangeRecord, use audit.ConsoleUse) {
-	event := s.eventFor(c)
-	event.Console = &use
-	s.backend.recorder.Record(event)
-}
-
-// ConsoleUses returns the latest records that any replica has passed to LogConsoleUse, or none if the service may not
+// ConsoleUses returns the latest records that any replica has passed to LogChange, or none if the service may not
 // list Events. They are needed too rarely to be worth a cache.
 func (s *system) ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error) {
 	var uses []audit.ConsoleUse

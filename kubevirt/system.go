@@ -44,22 +44,16 @@ func (s *system) Events() ([]redfish.PlatformEvent, error) {
 	return events, nil
 }
 
-// RecordChange implements [redfish.Machine] with a Kubernetes Event on the VM.
-func (s *system) RecordChange(c redfish.ChangeRecord) { s.backend.recorder.Record(s.eventFor(c)) }
-
-// LogChange is RecordChange with an entry for the audit logs of all replicas.
+// LogChange implements [redfish.Machine] with a Kubernetes Event on the VM.
 func (s *system) LogChange(c redfish.ChangeRecord, entry audit.Entry) {
-	event := s.eventFor(c)
-	event.Audit = &entry
-	s.backend.recorder.Record(event)
+	s.backend.recorder.Record(recorder.Event{
+		Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At,
+		Audit: &entry, Console: c.Use,
+	})
 }
 
 // Changes returns the entries that any replica has passed to LogChange.
 func (s *system) Changes() []audit.Entry { return s.backend.changes.ForMachine(s.Machine) }
-
-func (s *system) eventFor(c redfish.ChangeRecord) recorder.Event {
-	return recorder.Event{Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At}
-}
 
 // Version implements [redfish.Machine].
 func (s *system) Version() redfish.Version {

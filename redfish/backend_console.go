@@ -38,10 +38,8 @@ type ConsoleProvider interface {
 	// SerialHistory returns the last lines that the running guest has printed, without their line breaks, and none if no
 	// guest runs. It bounds their size, and waits for a few API calls.
 	SerialHistory(ctx context.Context) ([]string, error)
-	// LogConsoleUse is [MachineLog].RecordChange with a record for ConsoleUses. It does not block.
-	LogConsoleUse(record ChangeRecord, use audit.ConsoleUse)
-	// ConsoleUses returns the records of all replicas in any order, and none if the service may not read them. It usually
-	// waits for one API call.
+	// ConsoleUses returns each [ChangeRecord].Use of all replicas in any order, and none if the service may not read them.
+	// It usually waits for one API call.
 	ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error)
 }
 

@@ -48,12 +48,8 @@ type fakeMachine struct {
 
 const fakeCD = "virtual-cd"
 
-func (m *fakeMachine) RecordChange(record redfish.ChangeRecord) {
-	m.records = append(m.records, record)
-}
-
 func (m *fakeMachine) LogChange(record redfish.ChangeRecord, entry audit.Entry) {
-	m.RecordChange(record)
+	m.records = append(m.records, record)
 	m.entries = append(m.entries, entry)
 }
 

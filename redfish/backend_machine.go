@@ -84,20 +84,20 @@ type MachineLog interface {
 	// Events returns the VM's Events, newest first, or ErrForbidden if the service may not read them. It leaves out the
 	// records of changes and of consoles, which name their users.
 	Events() ([]PlatformEvent, error)
-	// RecordChange records an accepted request whose audit entry stays on this replica.
-	RecordChange(record ChangeRecord)
-	// LogChange is RecordChange with an entry for the audit logs of all replicas.
+	// LogChange records an accepted change, or access to a console, with its entry for the audit logs of all replicas.
 	LogChange(record ChangeRecord, entry audit.Entry)
 	// Changes returns the entries that any replica has passed to LogChange, in any order.
 	Changes() []audit.Entry
 }
 
-// ChangeRecord describes an accepted change of a VM.
+// ChangeRecord describes an accepted change of a VM, or access to its console.
 type ChangeRecord struct {
 	Reason ChangeReason
 	// Message is one line of about 1 KiB at most that names the user and the change. It contains no secret.
 	Message string
 	At      time.Time
+	// Use is for [ConsoleProvider].ConsoleUses. It is nil unless the record is about a console that serves one client.
+	Use *audit.ConsoleUse
 }
 
 // ChangeReason is the kind of a change. The values are the reasons of Kubernetes Events and must not change.

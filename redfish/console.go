@@ -76,11 +76,8 @@ func (r *relay) start(req *request) error {
 		return err
 	}
 	consoles.takeOver(r)
-	if r.kind.isExclusive() {
-		r.logUse(ReasonConsoleOpened, "opened")
-	} else {
-		req.auditChange(ReasonConsoleOpened, "opened the "+string(r.kind))
-	}
+	req.auditAttrs = nil // the relay writes the entries, so that they are in order
+	r.logUse(ReasonConsoleOpened, "opened", nil)
 	go func() {
 		defer consoles.remove(r)
 		r.run(ctx)

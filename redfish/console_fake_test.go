@@ -115,7 +115,6 @@ type noGuest struct{}
 
 func (noGuest) AuthorizeConsole(context.Context, redfish.ConsoleKind) error { return nil }
 func (noGuest) SerialHistory(context.Context) ([]string, error)             { return nil, nil }
-func (noGuest) LogConsoleUse(redfish.ChangeRecord, audit.ConsoleUse)        {}
 func (noGuest) ConsoleUses(context.Context) ([]audit.ConsoleUse, error)     { return nil, nil }
 
 func (noGuest) OpenConsole(context.Context, redfish.ConsoleKind) (redfish.Console, error) {
@@ -173,9 +172,11 @@ func (m guestMachine) OpenFreeScreen(ctx context.Context) (redfish.Console, erro
 	return m.OpenConsole(ctx, redfish.GraphicalConsole)
 }
 
-func (m guestMachine) LogConsoleUse(record redfish.ChangeRecord, use audit.ConsoleUse) {
-	m.state.shared.LogConsoleUse(record, use)
+func (m guestMachine) LogChange(record redfish.ChangeRecord, entry audit.Entry) {
+	m.state.shared.log(record, entry)
 }
+
+func (m guestMachine) Changes() []audit.Entry { return m.state.shared.changes() }
 
 func (m guestMachine) ConsoleUses(ctx context.Context) ([]audit.ConsoleUse, error) {
 	return m.state.shared.ConsoleUses(ctx)

@@ -27,6 +27,7 @@ func serveSerialHistory(req *request) error {
 	if err != nil {
 		return err
 	}
+	req.change = &acceptedChange{reason: reasonConsoleHistoryRead, text: "read the history of the " + string(SerialConsole), console: SerialConsole}
 	var body []byte
 	for _, line := range lines {
 		body = append(body, plainText(line)+"\n"...)

@@ -3,8 +3,6 @@ package redfish
 import (
 	"context"
 	"log/slog"
-	"net"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -24,7 +22,7 @@ const (
 
 // relay connects a client's WebSocket to the console of whichever VMI is running.
 type relay struct {
-	// req is a copy of the handshake request that only run's goroutine uses, apart from its service.
+	// req is a copy of the handshake request that does not change once the relay runs.
 	req     request
 	kind    ConsoleKind
 	machine Machine // as it was at the handshake
@@ -59,8 +57,8 @@ func (r *relay) run(ctx context.Context) {
 	wg.Go(func() { r.pingClient(ctx) })
 	wg.Go(func() { r.renewUse(ctx) })
 	r.cancel(r.follow(ctx))
-	r.logUse(reasonConsoleClosed, "closed")
 	closure := asClosure(context.Cause(ctx))
+	r.logUse(reasonConsoleClosed, "closed", closure.err, slog.String("closed", closure.reason))
 	_ = r.client.WriteControl(websocket.CloseMessage, closure.frame(), time.Now().Add(time.Second)) // the client may be gone
 	select {
 	case <-clientDone: // closing with unread input would reset the connection, and could discard the reason
@@ -68,10 +66,6 @@ func (r *relay) run(ctx context.Context) {
 	}
 	_ = r.client.Close()
 	wg.Wait()
-	r.req.auditAttrs, r.req.err = append(r.req.auditAttrs, slog.String("closed", closure.reason)), closure.err
-	r.req.status = http.StatusSwitchingProtocols
-	from, _, _ := net.SplitHostPort(r.req.r.RemoteAddr)
-	r.req.logAudit(r.req.service.Now(), from)
 }
 
 // readClient passes input on, and discards it once the relay is closing.

@@ -5,12 +5,14 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
 )
@@ -198,25 +200,27 @@ func TestConsolesAreAudited(t *testing.T) {
 	})
 }
 
-func TestConsolesChangesAndFailuresDoNotDisplaceEachOther(t *testing.T) {
+// The backend keeps the entries that name a console apart from the changes.
+func TestAllAccessToConsolesIsSharedWithOtherReplicas(t *testing.T) {
 	withConsoles(t, func(t *testing.T, env *consoleEnv) {
-		env.service.SetConsoles(redfish.ConsoleOptions{Enabled: true, MaxConnections: 100, MaxConnectionsPerUser: 100})
-		require.Equal(t, http.StatusNoContent, serve(env.service, post("operator", node0+reset, resetOn)).Code)
-		env.connect(serialURI, asUser("operator"))
-		next(t, env.opened)
-		for range 40 {
-			env.connect(consoleOf("cp1.node-0", redfish.ScreenshotConsole), asUser("operator"))
-			next(t, env.opened)
+		shared := &sharedUses{}
+		env.change(func(s *guestState) { s.shared = shared })
+		require.Equal(t, http.StatusOK, serve(env.service, get("operator", serialURI+"/History")).Code)
+		want := []string{"SerialConsole: GET " + serialURI + "/History"}
+		for _, kind := range consoleKinds {
+			uri, since := consoleOf("cp1.node-0", kind), env.opts.Now().UTC().Format(time.RFC3339)
+			client := env.connect(uri, asUser("operator"))
+			time.Sleep(audit.ConsoleRenewal + time.Second)
+			require.NoError(t, client.Close())
+			synctest.Wait()
+			opened := string(kind) + ": GET " + uri
+			want = append(want, opened, opened+` openSince="`+since+`"`, opened+` closed="The client has disconnected."`)
 		}
-		env.service.EndStreams()
-		for range 40 {
-			serve(env.service, post("operator", node0+reset, "{"))
+		var got []string
+		for _, entry := range shared.changes() {
+			got = append(got, entry.Console+": "+entry.Request)
 		}
-		entries := serve(env.service, get("operator", manager+"cp1.node-0"+auditEntries)).Body.String()
-		require.Equal(t, 1, strings.Count(entries, "returned 204"))
-		require.Contains(t, entries, "SerialConsole returned 101")
-		require.Equal(t, 2+32, strings.Count(entries, "returned 101"))
-		require.Equal(t, 32, strings.Count(entries, "returned 400"))
+		require.Equal(t, want, got)
 	})
 }
 

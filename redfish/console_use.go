@@ -4,7 +4,10 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
+	"log/slog"
+	"net"
 	"net/http"
+	"slices"
 	"strconv"
 	"time"
 
@@ -15,6 +18,8 @@ import (
 const (
 	reasonConsoleInUse  ChangeReason = "RedfishConsoleInUse"
 	reasonConsoleClosed ChangeReason = "RedfishConsoleClosed"
+
+	reasonConsoleHistoryRead ChangeReason = "RedfishConsoleHistoryRead"
 )
 
 // consoleUseTimeout is short, because a handshake waits for the answer.
@@ -33,19 +38,22 @@ func newConsoleUse(req *request, kind ConsoleKind) audit.ConsoleUse {
 	return use
 }
 
-// logUse tells the other replicas about this connection, if it keeps other clients out. verb stands between the user and
-// the console.
-func (r *relay) logUse(reason ChangeReason, verb string) {
-	if !r.kind.isExclusive() {
-		return
+// logUse audits the connection, and tells the other replicas about it if it keeps other clients out. verb stands between
+// the user and the console. cause is only for the process log.
+func (r *relay) logUse(reason ChangeReason, verb string, cause error, details ...slog.Attr) {
+	req, now := r.req, r.req.service.Now()
+	req.status, req.err, req.auditAttrs = http.StatusSwitchingProtocols, cause, slices.Concat(req.auditAttrs, details)
+	req.change = &acceptedChange{reason: reason, text: verb + " the " + string(r.kind), console: r.kind}
+	if r.kind.isExclusive() {
+		use := r.use
+		use.At, use.Closed = now, reason == reasonConsoleClosed
+		req.change.use = &use
 	}
-	use := r.use
-	use.At = r.req.service.Now()
-	use.Closed = reason == reasonConsoleClosed
-	message := "User " + strconv.Quote(use.User) + " " + verb + " the " + use.Console
-	r.machine.LogConsoleUse(ChangeRecord{Reason: reason, Message: message, At: use.At}, use)
+	from, _, _ := net.SplitHostPort(req.r.RemoteAddr)
+	req.logAudit(now, from)
 }
 
+// renewUse keeps a long connection on record after the Event of its opening has expired.
 func (r *relay) renewUse(ctx context.Context) {
 	ticker := time.NewTicker(audit.ConsoleRenewal)
 	defer ticker.Stop()
@@ -54,7 +62,7 @@ func (r *relay) renewUse(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
-			r.logUse(reasonConsoleInUse, "still has")
+			r.logUse(reasonConsoleInUse, "still has", nil, slog.String("openSince", timestamp(r.use.Since)))
 		}
 	}
 }

@@ -20,13 +20,23 @@ const onlyIfFree = "?takeOver=false"
 type sharedUses struct {
 	mu      sync.Mutex
 	records []audit.ConsoleUse
+	entries []audit.Entry
 	err     error
 }
 
-func (s *sharedUses) LogConsoleUse(_ redfish.ChangeRecord, use audit.ConsoleUse) {
+func (s *sharedUses) log(record redfish.ChangeRecord, entry audit.Entry) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.records = append(s.records, use)
+	s.entries = append(s.entries, entry)
+	if record.Use != nil {
+		s.records = append(s.records, *record.Use)
+	}
+}
+
+func (s *sharedUses) changes() []audit.Entry {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.entries)
 }
 
 func (s *sharedUses) ConsoleUses(context.Context) ([]audit.ConsoleUse, error) {
@@ -65,7 +75,7 @@ func TestConsoleIsRecordedAsUsedUntilAnotherReplicaTakesIt(t *testing.T) {
 		other := records[1]
 		other.User = "colleague"
 		other.Since = other.Since.Add(time.Second)
-		shared.LogConsoleUse(redfish.ChangeRecord{}, other)
+		shared.log(redfish.ChangeRecord{Use: &other}, audit.Entry{})
 		next(t, env.opened).interrupt() // even after a restart of KubeVirt, the console stays with the newer client
 		require.Contains(t, next(t, client.closed).Text, `Its user is "colleague".`)
 	})

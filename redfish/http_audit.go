@@ -2,6 +2,7 @@ package redfish
 
 import (
 	"log/slog"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,17 +18,20 @@ func (req *request) auditAction() {
 	req.auditAttrs = append(req.auditAttrs, slog.String("action", req.r.Method+" "+req.route.path))
 }
 
-// acceptedChange is what a request has done to its VM.
+// acceptedChange is what a request has done to its VM. Access to a console is recorded like a change.
 type acceptedChange struct {
 	reason ChangeReason
 	text   string // completes a sentence that begins with the user
+	// console is "" for a change.
+	console ConsoleKind
+	use     *audit.ConsoleUse
 }
 
 // auditChange notes that the backend has accepted a change, unless it is known to have written nothing. Only a request's
 // first change counts.
 func (req *request) auditChange(reason ChangeReason, text string) {
 	if req.change == nil && !req.writes.None() {
-		req.change = &acceptedChange{reason, text}
+		req.change = &acceptedChange{reason: reason, text: text}
 	}
 }
 
@@ -43,21 +47,18 @@ func (req *request) auditTarget(at time.Time, from string) {
 		At: req.service.audits.uniqueTime(at), Request: req.describe(), Status: req.status,
 		User: string(req.principal.User), Owner: string(req.principal.Owner()), From: from,
 	}.Bounded()
-	kind := req.auditKind()
-	if kind == auditedChange {
-		req.target.LogChange(req.changeRecord(at), entry)
+	if req.change == nil {
+		req.service.audits.add(req.target, entry)
 		return
 	}
-	req.service.audits.add(kind, req.target, entry)
-	if req.change != nil {
-		req.target.RecordChange(req.changeRecord(at))
-	}
+	entry.Console = string(req.change.console)
+	req.target.LogChange(req.changeRecord(at), entry)
 }
 
 // changeRecord requires that the request has made a change.
 func (req *request) changeRecord(at time.Time) ChangeRecord {
 	message := "User " + strconv.Quote(text.Truncate(string(req.principal.User), maxShownUser)) + " " + req.change.text
-	return ChangeRecord{Reason: req.change.reason, Message: text.Truncate(message, maxShownPath), At: at}
+	return ChangeRecord{Reason: req.change.reason, Message: text.Truncate(message, maxShownPath), At: at, Use: req.change.use}
 }
 
 // formatAttrs returns each attribute as key="value", after a space.
@@ -89,6 +90,10 @@ func (req *request) logAudit(at time.Time, from string) {
 	system, namespace := req.system, ""
 	if req.target != nil {
 		namespace = req.target.Describe().KubeVirt.Namespace
+		if req.status < http.StatusBadRequest && req.writes.None() {
+			// Otherwise a reader would blame this user for a state that the VM already had.
+			req.auditAttrs = append(req.auditAttrs, slog.Bool("changed", false))
+		}
 		req.auditTarget(at, from)
 	} else if namespace = req.service.namespaceIn(id); namespace != "" {
 		system = id

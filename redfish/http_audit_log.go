@@ -1,8 +1,6 @@
 package redfish
 
 import (
-	"net/http"
-	"path"
 	"slices"
 	"sync"
 	"time"
@@ -12,57 +10,27 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 )
 
-// auditKind divides a VM's audit log. Each kind has its own capacity, so that it cannot displace another.
-type auditKind int
-
 const (
-	// auditedChange is shared among the replicas by [MachineLog], so an auditStore has none.
-	auditedChange auditKind = iota
-	auditedConsole
-	// auditedScreenshot is apart from the consoles, because each visit to a VM's overview in the web UI opens one.
-	auditedScreenshot
-	// auditedAttempt is a request that has not changed the VM. Any user who sees the VM can send these in bulk.
-	auditedAttempt
-	auditKinds
-)
-
-func (req *request) auditKind() auditKind {
-	isWebSocket := req.status == http.StatusSwitchingProtocols
-	switch {
-	case isWebSocket && path.Base(req.route.path) == string(ScreenshotConsole):
-		return auditedScreenshot
-	case isWebSocket:
-		return auditedConsole
-	case req.change != nil:
-		return auditedChange
-	default:
-		return auditedAttempt
-	}
-}
-
-const (
-	maxAudits = int(auditKinds) * audit.MaxEntries
-	// maxAuditedMachines limits each kind to about 8 MiB.
+	// maxAudits counts changes, consoles and other requests. Each has its own capacity, so that it cannot displace another.
+	maxAudits = audit.MaxEntries + audit.MaxConsoleEntries + audit.MaxEntries
+	// maxAuditedMachines limits an auditStore to about 8 MiB.
 	maxAuditedMachines = 1024
 )
 
-// auditStore holds the recent entries that only this replica has. The process log has the full history.
+// auditStore holds the recent requests that have failed or changed nothing. Any user who sees a VM can send these in
+// bulk, so they stay on this replica, and [MachineLog] has the others. The process log has the full history.
 type auditStore struct {
-	mu     sync.Mutex
-	last   time.Time
-	byKind [auditKinds]*lru.Cache[string, []audit.Entry] // by Machine.Identity, oldest first
+	mu        sync.Mutex
+	last      time.Time
+	byMachine *lru.Cache[string, []audit.Entry] // by Machine.Identity, oldest first
 }
 
 func newAuditStore() *auditStore {
-	var a auditStore
-	for kind := range a.byKind {
-		byMachine, err := lru.New[string, []audit.Entry](maxAuditedMachines)
-		if err != nil {
-			panic(err) // only for a size below one
-		}
-		a.byKind[kind] = byMachine
+	byMachine, err := lru.New[string, []audit.Entry](maxAuditedMachines)
+	if err != nil {
+		panic(err) // only for a size below one
 	}
-	return &a
+	return &auditStore{byMachine: byMachine}
 }
 
 // uniqueTime raises a time so that it can serve as an ID. Such IDs rarely collide across replicas, and reveal nothing
@@ -74,21 +42,18 @@ func (a *auditStore) uniqueTime(at time.Time) time.Time {
 	return a.last
 }
 
-func (a *auditStore) add(kind auditKind, m Machine, entry audit.Entry) {
+func (a *auditStore) add(m Machine, entry audit.Entry) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	all, _ := a.byKind[kind].Get(m.Identity())
+	all, _ := a.byMachine.Get(m.Identity())
 	all = all[max(0, len(all)-audit.MaxEntries+1):]
-	a.byKind[kind].Add(m.Identity(), append(slices.Clip(all), entry)) // copy on write
+	a.byMachine.Add(m.Identity(), append(slices.Clip(all), entry)) // copy on write
 }
 
 // list returns a VM's entries together with the shared ones, newest first.
 func (a *auditStore) list(m Machine) []audit.Entry {
-	all := slices.Clone(m.Changes())
-	for _, byMachine := range a.byKind {
-		entries, _ := byMachine.Peek(m.Identity())
-		all = append(all, entries...)
-	}
+	local, _ := a.byMachine.Peek(m.Identity())
+	all := slices.Concat(m.Changes(), local)
 	slices.SortFunc(all, func(a, b audit.Entry) int { return b.At.Compare(a.At) })
 	return all
 }

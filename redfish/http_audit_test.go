@@ -146,3 +146,21 @@ func TestRecordOfALongUserNameIsOneShortLine(t *testing.T) {
 	serve(redfish.New(opts), post("", node0+reset, resetOn))
 	require.Regexp(t, `^RedfishReset: User "\PC{256,900}" requested reset On$`, changeRecords(b)[0])
 }
+
+func TestAuditSaysWhenAnAcceptedRequestHasChangedNothing(t *testing.T) {
+	for name, test := range map[string]struct {
+		request *http.Request
+		want    any
+	}{
+		"nothing to change": {patch(emptyCD, `{"WriteProtected":true}`), false},
+		"reset":             {post("operator", node0+reset, resetOn), nil},
+		"manager reset":     {post("admin", manager+"legacy/Actions/Manager.Reset", ""), nil},
+		"invalid body":      {post("operator", node0+reset, "{"), nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			records, _ := captureLog(t, newBackend(), test.request)
+			require.Equal(t, "audit", records[len(records)-1]["msg"])
+			require.Equal(t, test.want, records[len(records)-1]["changed"])
+		})
+	}
+}

@@ -128,7 +128,7 @@ func managerLog(req *request) (*machineLog, error) {
 		return nil, err
 	}
 	found := newLog(managersURI, m.ID(), auditLog)
-	found.Description = "Recent changes through any replica, and the consoles and failed requests that this replica has handled."
+	found.Description = "Recent changes and access to consoles through any replica, and the other write requests that this replica has handled."
 	found.Purposes, found.Max = []string{"Security", "Operations"}, maxAudits
 	system := m.Describe()
 	for _, a := range req.service.audits.list(m) {

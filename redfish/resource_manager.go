@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -105,6 +106,7 @@ func resetManager(req *request) error {
 		return p.notInList("ResetType", text.Strings(managerResets)...)
 	}
 	req.auditAttrs = append(req.auditAttrs, slog.String("reset", string(resetType)))
+	audit.NoteWrite(req.r.Context()) // or its audit entry would say that it has changed nothing
 	req.sendNoContent()
 	req.service.Restart()
 	return nil

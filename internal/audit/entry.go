@@ -12,11 +12,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// Annotation holds an [Entry] on the Kubernetes Event of an accepted change.
+// Annotation holds an [Entry] on the Kubernetes Event of an accepted change, or of access to a console.
 const Annotation = "kubevirt-redfish.io/audit"
 
-// MaxEntries is how many entries of one kind a VM's log keeps.
-const MaxEntries = 32
+const (
+	// MaxEntries is how many accepted changes a VM's log keeps, and how many requests that have changed nothing.
+	MaxEntries = 32
+	// MaxConsoleEntries is how many entries about consoles it keeps besides. Each visit to a console adds two or three.
+	MaxConsoleEntries = 500
+)
 
 // Entry records a write request or a console connection.
 type Entry struct {
@@ -30,6 +34,8 @@ type Entry struct {
 	Owner string `json:"owner,omitempty"`
 	// From is the client's IP address.
 	From string `json:"from,omitempty"`
+	// Console is the console that the request had access to, or "" for any other request.
+	Console string `json:"console,omitempty"`
 }
 
 // Limits in bytes. Anyone who may create Events in a VM's namespace can write the annotation.
@@ -37,11 +43,13 @@ const (
 	maxRequest = 1024
 	maxName    = 256
 	maxAddress = 64
+	maxConsole = 32
 )
 
 // Bounded returns the entry with its texts cut to size.
 func (e Entry) Bounded() Entry {
 	e.Request, e.User, e.From = cut(e.Request, maxRequest), cut(e.User, maxName), cut(e.From, maxAddress)
+	e.Console = cut(e.Console, maxConsole)
 	if len(e.Owner) > maxName {
 		e.Owner = "" // a prefix could be another user's name
 	}

@@ -9,10 +9,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const stored = `{"v":1,"at":"2026-01-02T03:04:05.000000006Z","request":"POST /a","status":204,"user":"u","owner":"u#1","from":"192.0.2.1"}`
+const stored = `{"v":1,"at":"2026-01-02T03:04:05.000000006Z","request":"POST /a","status":204,"user":"u","owner":"u#1","from":"192.0.2.1","console":"Screenshot"}`
 
 func TestStoredFormatIsStable(t *testing.T) {
-	want := Entry{At: time.Date(2026, 1, 2, 3, 4, 5, 6, time.UTC), Request: "POST /a", Status: 204, User: "u", Owner: "u#1", From: "192.0.2.1"}
+	want := Entry{
+		At: time.Date(2026, 1, 2, 3, 4, 5, 6, time.UTC), Request: "POST /a", Status: 204, User: "u", Owner: "u#1", From: "192.0.2.1", Console: "Screenshot",
+	}
 	require.JSONEq(t, stored, want.String())
 	got, ok := Parse(stored)
 	require.True(t, ok)
@@ -37,7 +39,7 @@ func FuzzParse(f *testing.F) {
 		if !ok {
 			return
 		}
-		require.LessOrEqual(t, len(e.Request+e.User+e.Owner+e.From), maxRequest+2*maxName+maxAddress)
+		require.LessOrEqual(t, len(e.Request+e.User+e.Owner+e.From+e.Console), maxRequest+2*maxName+maxAddress+maxConsole)
 		again, ok := Parse(e.String())
 		require.True(t, ok)
 		require.Equal(t, e.String(), again.String())
@@ -48,7 +50,7 @@ func FuzzParse(f *testing.F) {
 func TestParsedEntriesDoNotRetainWhatWasCut(t *testing.T) {
 	const count, size = 32, 64 << 10
 	long := strings.Repeat("x", size)
-	value := Entry{At: time.Unix(1, 0), Request: long, User: long, From: long}.String()
+	value := Entry{At: time.Unix(1, 0), Request: long, User: long, From: long, Console: long}.String()
 	before := liveHeap()
 	entries := make([]Entry, count)
 	for i := range entries {

@@ -15,6 +15,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
@@ -146,6 +148,9 @@ func TestRequestsThatChangeNothingDisplaceNoChange(t *testing.T) {
 			entries := auditEntries(t, p, Admin)
 			require.Equal(t, string(Admin), entries[len(entries)-1].(map[string]any)["Username"], "the oldest entry")
 			require.Len(t, entries, 1+c.changes+audit.MaxEntries)
+			for i, message := range auditMessages(t, p) {
+				require.Equal(t, i < audit.MaxEntries, strings.Contains(message, ` changed="false" returned`), message)
+			}
 			p.Stop()
 			require.Len(t, redfishEvents(t, kubernetes.NewForConfigOrDie(cluster.RESTConfig()), simcluster.Virt(t, cluster), "cp1", "node-1"), 1+c.changes)
 		})
@@ -155,4 +160,69 @@ func TestRequestsThatChangeNothingDisplaceNoChange(t *testing.T) {
 func (p *Product) setAssetTag(t *testing.T, user auth.UserName, id, tag string) {
 	t.Helper()
 	require.Equal(t, http.StatusOK, p.Do(t, user, http.MethodPatch, "/redfish/v1/Systems/"+id, map[string]any{"AssetTag": tag}).Status)
+}
+
+// auditMessages returns the messages of node-1's audit log, newest first.
+func auditMessages(t *testing.T, p *Product) (messages []string) {
+	t.Helper()
+	for _, entry := range auditEntries(t, p, Admin) {
+		messages = append(messages, entry.(map[string]any)["Message"].(string))
+	}
+	return messages
+}
+
+// visitConsole opens a console of node-1 and closes it again. It returns once the audit log has both entries.
+func visitConsole(t *testing.T, p *Product, user auth.UserName, kind redfish.ConsoleKind) {
+	t.Helper()
+	before := len(auditEntries(t, p, Admin))
+	conn, status := console.Dial(t, p.URL, "cp1.node-1", kind, BasicHeader(user))
+	require.Equal(t, http.StatusSwitchingProtocols, status)
+	require.NoError(t, conn.Close())
+	harness.Eventually(t, func() bool { return len(auditEntries(t, p, Admin)) == before+2 }, "two more entries")
+}
+
+func readSerialHistory(t *testing.T, p *Product, user auth.UserName) {
+	t.Helper()
+	before := len(auditEntries(t, p, Admin))
+	require.Equal(t, http.StatusOK, p.Do(t, user, http.MethodGet, "/redfish/v1/Systems/cp1.node-1/Oem/KubeVirt/SerialConsole/History", nil).Status)
+	harness.Eventually(t, func() bool { return len(auditEntries(t, p, Admin)) == before+1 }, "one more entry")
+}
+
+func startReplicaWithConsoles(t *testing.T) (*Product, Config) {
+	t.Helper()
+	first, _, config := startAuditedReplica(t)
+	first.Stop()
+	config.Consoles.Enabled = true
+	return Start(t, config), config
+}
+
+func TestLogOfConsolesSurvivesARestart(t *testing.T) {
+	t.Parallel()
+	p, config := startReplicaWithConsoles(t)
+	for _, kind := range []redfish.ConsoleKind{redfish.SerialConsole, redfish.GraphicalConsole, redfish.ScreenshotConsole} {
+		visitConsole(t, p, Operator, kind)
+	}
+	readSerialHistory(t, p, Operator)
+	want := map[auth.UserName][]any{Admin: auditEntries(t, p, Admin), readOnlyUser: auditEntries(t, p, readOnlyUser)}
+	require.NotRegexp(t, "Username|OriginAddress", fmt.Sprint(want[readOnlyUser]))
+	p.Stop()
+
+	restarted := Start(t, config)
+	for user, entries := range want {
+		harness.Eventually(t, func() bool { return reflect.DeepEqual(entries, auditEntries(t, restarted, user)) }, "the same entries as before")
+	}
+}
+
+func TestSwitchingBetweenConsolesDisplacesNoEntry(t *testing.T) {
+	t.Parallel()
+	p, _ := startReplicaWithConsoles(t)
+	p.setAssetTag(t, Admin, "cp1.node-1", "first")
+	visitConsole(t, p, Admin, redfish.GraphicalConsole)
+	older := auditMessages(t, p)
+	for range 20 {
+		readSerialHistory(t, p, Admin)
+		visitConsole(t, p, Admin, redfish.SerialConsole)
+		visitConsole(t, p, Admin, redfish.GraphicalConsole)
+	}
+	require.Equal(t, older, auditMessages(t, p)[100:])
 }

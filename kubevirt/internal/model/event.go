@@ -53,7 +53,7 @@ type Event struct {
 	Count       int
 }
 
-// AcceptedChange is the audit entry of a request that has changed a VM.
+// AcceptedChange is the audit entry of a request that has changed a VM, or has had access to its console.
 type AcceptedChange struct {
 	VMUID string
 	audit.Entry

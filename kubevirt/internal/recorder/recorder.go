@@ -51,15 +51,15 @@ type Event struct {
 	At                   time.Time
 	// IsWarning selects the type Warning instead of Normal.
 	IsWarning bool
-	// Audit is set for an accepted change.
+	// Audit is set for an accepted change, and for access to a console.
 	Audit *audit.Entry
-	// Console is set instead for a connection to a console.
+	// Console is set too for a connection to a console that serves one client.
 	Console *audit.ConsoleUse
 }
 
 // Recorder queues Events and creates them while Run runs.
 type Recorder struct {
-	// OnChange, if set, receives each accepted change with the name of its Event, before that is queued.
+	// OnChange, if set, receives each audit entry with the name of its Event, before that is queued.
 	OnChange func(event model.Key, change *model.AcceptedChange)
 
 	client      corev1client.EventsGetter
@@ -85,12 +85,13 @@ func New(client corev1client.EventsGetter, permissions *kubeapi.Permissions, log
 // Record never blocks. It drops the Event if the queue is full.
 func (r *Recorder) Record(e Event) {
 	q := queued{e, r.nextSerial(e.At)}
-	if e.Audit == nil && len(r.queue) >= maxOthers {
-		r.reportDropped(e, errQueueFull)
-		return
-	}
 	if e.Audit != nil && r.OnChange != nil {
 		r.OnChange(model.Key{Namespace: e.Namespace, Name: q.name()}, &model.AcceptedChange{VMUID: e.UID, Entry: *e.Audit})
+	}
+	isChange := e.Audit != nil && e.Audit.Console == ""
+	if !isChange && len(r.queue) >= maxOthers {
+		r.reportDropped(e, errQueueFull)
+		return
 	}
 	select {
 	case r.queue <- q:
@@ -175,12 +176,12 @@ func (q queued) name() string {
 }
 
 func (q queued) object() *corev1.Event {
-	var annotations map[string]string
+	annotations := map[string]string{}
 	if q.Audit != nil {
-		annotations = map[string]string{audit.Annotation: q.Audit.String()}
+		annotations[audit.Annotation] = q.Audit.String()
 	}
 	if q.Console != nil {
-		annotations = map[string]string{audit.ConsoleAnnotation: q.Console.String()}
+		annotations[audit.ConsoleAnnotation] = q.Console.String()
 	}
 	eventType := corev1.EventTypeNormal
 	if q.IsWarning {

@@ -94,7 +94,7 @@ func TestConsolesCannotCrowdOutChanges(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := start(t, func(context.Context, int) error { time.Sleep(time.Millisecond); return nil })
 		for range 2 * queueSize {
-			f.Record(Event{Namespace: "cp1", Name: "console", At: time.Now()})
+			f.Record(Event{Namespace: "cp1", Name: "console", At: time.Now(), Audit: &audit.Entry{Console: "Screenshot"}})
 		}
 		f.record(3000)
 		f.stop()

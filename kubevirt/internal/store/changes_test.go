@@ -58,9 +58,54 @@ func TestNamespaceCannotDisplaceOrForgeTheChangesOfAnother(t *testing.T) {
 		l.Put(newChange("busy", fmt.Sprint(n), n+1))
 	}
 	l.Put(newChange("busy", "a", 2*maxChanges))
-	require.Len(t, l.all, maxChanges)
+	require.Len(t, l.changes.all, maxChanges)
 	require.Equal(t, []int{0}, changeNumbers(l, "cp1", "a"))
 	l.Forget("busy")
+	l.Forget("cp1")
+	require.Equal(t, NewChangeLog(), l)
+}
+
+// newVisit is newChange for access to a console.
+func newVisit(uid, user, console string, n int) (model.Key, *model.AcceptedChange) {
+	key, change := newChange("cp1", uid, n)
+	change.User, change.Console = user, console
+	return key, change
+}
+
+func TestBusyViewerDisplacesOnlyItsOwnEntriesInAnyOrderOfArrival(t *testing.T) {
+	const count = 2 * audit.MaxConsoleEntries
+	l := NewChangeLog()
+	for _, n := range rand.Perm(count) {
+		switch n {
+		case 0:
+			l.Put(newChange("cp1", "a", n))
+		case 1:
+			l.Put(newVisit("a", "other", "SerialConsole", n))
+		case 2:
+			l.Put(newVisit("a", "busy", "Screenshot", n))
+		default:
+			l.Put(newVisit("a", "busy", "SerialConsole", n))
+		}
+	}
+	want := []int{0, 1, 2}
+	for n := count - audit.MaxConsoleEntries + 2; n < count; n++ {
+		want = append(want, n)
+	}
+	require.Equal(t, want, changeNumbers(l, "cp1", "a"))
+	for _, k := range l.WatchedKeys("cp1") {
+		l.Put(k, nil)
+	}
+	require.Equal(t, NewChangeLog(), l)
+}
+
+func TestConsolesOfOtherVMsDisplaceNoChange(t *testing.T) {
+	l := NewChangeLog()
+	l.Put(newChange("cp1", "a", 0))
+	for n := range maxChanges + 100 {
+		l.Put(newVisit(fmt.Sprint(n), "busy", "Screenshot", n+1))
+	}
+	require.Len(t, l.consoles.all, maxChanges)
+	require.Equal(t, []int{0}, changeNumbers(l, "cp1", "a"))
 	l.Forget("cp1")
 	require.Equal(t, NewChangeLog(), l)
 }
