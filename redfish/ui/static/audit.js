@@ -59,12 +59,18 @@ const phrases = [
   ],
   [/(\w+)\/Actions\/VirtualMedia\.EjectMedia$/, (_, device) => `Eject the ${device}`],
   [/SerialConsole\/History$/, () => 'Read the serial console’s earlier output'],
-  [/Oem\/KubeVirt\/(\w+)$/, ({ closed }, kind) => (closed ? `Close the ${kind}. ${closed}` : `Open the ${kind}`)],
+  [/Oem\/KubeVirt\/(\w+)$/, consoleText],
   [/^PATCH /, settingsText],
 ];
 
+/** @param {Details} details @param {string} kind */
+function consoleText({ closed, openSince }, kind) {
+  if (closed) return `Close the ${kind}. ${closed}`;
+  return openSince ? `Keep the ${kind} open` : `Open the ${kind}`;
+}
+
 /** @param {Details} details */
-function settingsText({ properties, ...values }) {
+function settingsText({ properties, changed, ...values }) {
   const changes = Object.entries(values).map(([key, value = '']) => {
     if (key === 'uefi') return `firmware to ${value === 'true' ? 'UEFI' : 'BIOS'}`;
     return `${settings[key] ?? key} to ${key === 'assetTag' || !value ? `“${value}”` : named(value)}`;
@@ -72,19 +78,24 @@ function settingsText({ properties, ...values }) {
   return changes.length > 0 ? `Set ${changes.join(', ')}` : `Change ${properties || 'settings'}`;
 }
 
+/** @param {string} request @returns {Details} */
+function detailsOf(request) {
+  const pairs = [...request.matchAll(/ (\w+)="((?:[^"\\]|\\.)*)"/g)];
+  return Object.fromEntries(pairs.map(([, key, value]) => [key, value.replace(/\\(["\\])/g, '$1')]));
+}
+
 /** Returns what was requested. A request that has no phrase is returned as it is. @param {string} request */
 export function requestText(request) {
   const target = request.split(' ', 2).join(' ');
-  const pairs = [...request.matchAll(/ (\w+)="((?:[^"\\]|\\.)*)"/g)];
-  const details = Object.fromEntries(pairs.map(([, key, value]) => [key, value.replace(/\\(["\\])/g, '$1')]));
   for (const [pattern, phrase] of phrases) {
     const match = target.match(pattern);
-    if (match) return phrase(details, named(match[1]));
+    if (match) return phrase(detailsOf(request), named(match[1]));
   }
   return request;
 }
 
-/** @param {string} status */
-export function resultText(status) {
-  return Number(status) < 400 ? 'Accepted' : `${failures[status] ?? 'Failed'} (${status})`;
+/** Returns the result and its tone. @param {string} request @param {string} status @returns {[string, string]} */
+export function resultOf(request, status) {
+  if (Number(status) >= 400) return [`${failures[status] ?? 'Failed'} (${status})`, 'warning'];
+  return detailsOf(request).changed === 'false' ? ['Changed nothing', ''] : ['Accepted', 'ok'];
 }

@@ -1,6 +1,6 @@
 // The Logs tab.
 import { hasStatus, request } from './api.js';
-import { requestText, resultText } from './audit.js';
+import { requestText, resultOf } from './audit.js';
 import { el } from './dom.js';
 import { loadedTab } from './loaded.js';
 import { root, systemUri } from './redfish.js';
@@ -17,14 +17,16 @@ export const logsTab = loadedTab('the logs', async (id) => {
     card(
       'Event log',
       muted('These are the VM’s Kubernetes Events. They are listed for as long as the cluster keeps them.'),
-      events,
+      events.content,
     ),
     card(
       'Audit log',
       muted(
-        'This log shows who has recently changed the VM or opened its consoles through this server. If the server has several replicas, you see the consoles and failed requests of only one of them.',
+        'This log shows who has changed the VM or opened its consoles, for as long as the cluster keeps Kubernetes Events. Requests that have failed or changed nothing are listed only by the replica of the server that has handled them, and only until it restarts.',
       ),
-      audit,
+      audit.entries.some(({ Username }) => !Username) &&
+        muted('The names of other users are hidden. Only an Administrator for all chassis can see them.'),
+      audit.content,
     ),
   ];
 });
@@ -35,9 +37,9 @@ function eventCells({ Severity, MessageId, Message }) {
 }
 
 /** @param {Entry} entry */
-function auditCells({ Username, Severity, Message, MessageArgs: [sent, status] }) {
+function auditCells({ Username, Message, MessageArgs: [sent, status] }) {
   const action = el('span', { title: Message }, requestText(sent));
-  return [Username, action, state(resultText(status), Severity === 'OK' ? 'ok' : 'warning')];
+  return [Username ?? el('span', { class: 'muted' }, 'Hidden'), action, state(...resultOf(sent, status))];
 }
 
 /** @param {string} service Its URI. @param {string[]} columns @param {(entry: Entry) => import('./dom.js').Child[]} cells */
@@ -50,9 +52,10 @@ async function logTable(service, columns, cells) {
       time(when(entry)),
       ...cells(entry),
     ]);
-    return table(['Time', ...columns], rows, 'There are no entries.');
+    return { entries: Members, content: table(['Time', ...columns], rows, 'There are no entries.') };
   } catch (error) {
     if (![403, 404, 501].some((status) => hasStatus(error, status))) throw error;
-    return notice('Warning', `This log is not available. ${errorText(error)}`); // the other one may be
+    // The other log may be available.
+    return { entries: [], content: notice('Warning', `This log is not available. ${errorText(error)}`) };
   }
 }
