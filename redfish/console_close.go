@@ -1,6 +1,7 @@
 package redfish
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 
@@ -57,9 +58,14 @@ func asClosure(err error) *closure {
 	case status == http.StatusNotFound:
 		c.reason = "The system no longer exists, or access to it has been withdrawn."
 	case status == http.StatusServiceUnavailable:
-		c.code, c.reason = websocket.CloseTryAgainLater, "The console is temporarily unavailable."
+		c.code, c.reason = websocket.CloseTryAgainLater, explainUnavailable(err)
 	default:
 		c.code, c.reason = websocket.CloseInternalServerErr, response.message().Message
 	}
 	return c
+}
+
+// explainUnavailable returns the cause of a failure that may pass, as far as a client may know it.
+func explainUnavailable(err error) string {
+	return cmp.Or(asError("", err).Detail, "The console is temporarily unavailable.")
 }

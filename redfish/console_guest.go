@@ -33,6 +33,7 @@ func (r *relay) follow(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		r.report(ctx, consoleConnected, "")
 		if err := r.forward(ctx, guest, at); err != nil {
 			return err
 		}
@@ -56,16 +57,19 @@ func (r *relay) attach(ctx context.Context) (Console, instance, error) {
 			return nil, instance{}, err
 		}
 		at, discard := instanceOf(m), r.input
-		if at == (instance{}) { // the client may have waited for long, and has no claim before one that has just come
-			preserve = r.kind == GraphicalConsole
-		}
-		if at != last {
-			last, attempts = at, consoleAttempts{first: time.Now(), preserve: preserve}
-		}
-		if at != (instance{}) {
+		if at == (instance{}) {
+			// The client may have waited for long, and has no claim before one that has just come.
+			last, preserve = at, r.kind == GraphicalConsole
+			r.report(ctx, consoleWaiting, "")
+		} else {
+			if at != last {
+				last, attempts = at, consoleAttempts{first: time.Now(), preserve: preserve}
+				r.report(ctx, consoleConnecting, "")
+			}
 			if guest, err := attempts.open(ctx, m, r.kind); guest != nil || err != nil {
 				return guest, at, err
 			}
+			r.report(ctx, consoleReconnecting, attempts.failure)
 			discard = nil
 		}
 		select {
@@ -80,7 +84,8 @@ func (r *relay) attach(ctx context.Context) (Console, instance, error) {
 // consoleAttempts spaces the attempts to open one VMI's console.
 type consoleAttempts struct {
 	first, next time.Time
-	preserve    bool // leave the screen to a client that has it
+	preserve    bool   // leave the screen to a client that has it
+	failure     string // why the last attempt has failed
 }
 
 // open returns neither a console nor an error if it should be called again.
@@ -93,7 +98,7 @@ func (a *consoleAttempts) open(ctx context.Context, m Machine, kind ConsoleKind)
 	guest, err := a.connect(ctx, m, kind)
 	inUse := a.preserve && errors.Is(err, ErrConflict) // possibly by this client's previous connection, which is closing
 	if waited := time.Since(a.first); (inUse || errors.Is(err, ErrUnavailable)) && waited < consoleGrace {
-		a.next = time.Now().Add(waited / 2)
+		a.next, a.failure = time.Now().Add(waited/2), explainUnavailable(err)
 		return nil, nil
 	}
 	if inUse {
@@ -122,16 +127,9 @@ func (r *relay) forward(ctx context.Context, guest Console, at instance) error {
 }
 
 func (r *relay) copyOutput(ctx context.Context, guest Console) {
-	// A client that does not read must not delay the closing.
-	defer context.AfterFunc(ctx, func() { _ = r.client.NetConn().SetWriteDeadline(time.Now().Add(time.Second)) })()
 	for {
 		output, err := guest.Receive()
-		if err != nil || ctx.Err() != nil {
-			return
-		}
-		_ = r.client.SetWriteDeadline(time.Now().Add(consoleTimeout)) // never fails
-		if r.client.WriteMessage(websocket.BinaryMessage, output) != nil {
-			r.cancel(closeClientGone)
+		if err != nil || !r.write(ctx, websocket.BinaryMessage, output) {
 			return
 		}
 	}
@@ -159,6 +157,7 @@ func (r *relay) supervise(ctx context.Context, guest Console, at instance, lost 
 			return context.Cause(ctx)
 		case <-lost:
 			lost, graceOver = nil, time.After(r.kind.gracePeriod())
+			r.report(ctx, consoleReconnecting, closeInterrupted.reason)
 		case <-graceOver:
 			return r.explainLoss(ctx, guest, at)
 		case <-ticker.C:

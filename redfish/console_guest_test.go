@@ -63,6 +63,34 @@ func TestInputWaitsWhileTheConsoleIsOpening(t *testing.T) {
 	})
 }
 
+var errNotOpened = &redfish.Refusal{Kind: redfish.ErrUnavailable, Reason: "Not opened."}
+
+func TestClientCanAskWhetherTheGuestIsReached(t *testing.T) {
+	withConsoles(t, func(t *testing.T, env *consoleEnv) {
+		env.change(func(s *guestState) { s.vmi = "" })
+		client := env.connect(serialURI+"?status=true", asUser("operator"))
+		requireStatus := func(want ...string) {
+			t.Helper()
+			time.Sleep(3 * time.Second)
+			require.Len(t, client.output, len(want))
+			for _, status := range want {
+				require.JSONEq(t, status, <-client.output)
+			}
+		}
+		requireStatus(`{"State":"Waiting"}`)
+		env.change(func(s *guestState) { s.vmi, s.openErr = "first", errNotOpened })
+		requireStatus(`{"State":"Connecting"}`, `{"State":"Reconnecting","Detail":"Not opened."}`)
+		env.change(func(s *guestState) { s.openErr = nil })
+		requireStatus(`{"State":"Connected"}`)
+		guest := next(t, env.opened)
+		requireRelayed(t, client, guest)
+		guest.close()
+		requireStatus(`{"State":"Reconnecting","Detail":"The connection to KubeVirt was interrupted."}`)
+		env.change(func(s *guestState) { s.vmi = "second" })
+		requireStatus(`{"State":"Connecting"}`, `{"State":"Connected"}`)
+	})
+}
+
 func TestFailureToOpenIsExplained(t *testing.T) {
 	long := strings.Repeat("é", 100)
 	for name, tc := range map[string]struct {
@@ -70,6 +98,7 @@ func TestFailureToOpenIsExplained(t *testing.T) {
 		want closeFrame
 	}{
 		"unavailable": {redfish.ErrUnavailable, closeFrame{Code: websocket.CloseTryAgainLater, Text: "The console is temporarily unavailable."}},
+		"known cause": {errNotOpened, closeFrame{Code: websocket.CloseTryAgainLater, Text: "Not opened."}},
 		"no RBAC":     {&redfish.Refusal{Kind: redfish.ErrForbidden, Reason: "No permission."}, closeFrame{Code: websocket.CloseInternalServerErr, Text: "No permission."}},
 		"long reason": {&redfish.Refusal{Kind: redfish.ErrInvalid, Reason: long}, closeFrame{Code: websocket.CloseInternalServerErr, Text: long[:122]}},
 	} {

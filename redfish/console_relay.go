@@ -31,15 +31,19 @@ type relay struct {
 	preserveSession bool
 	// onlyIfFree is set by a client that asks its user before it takes a console over.
 	onlyIfFree bool
-	use        audit.ConsoleUse
-	client     *websocket.Conn
-	input      chan []byte
-	cancel     context.CancelCauseFunc
+	// wantsStatus is set by a client that can tell text messages from the guest's output.
+	wantsStatus bool
+	reported    consoleStatus
+	use         audit.ConsoleUse
+	client      *websocket.Conn
+	input       chan []byte
+	cancel      context.CancelCauseFunc
 }
 
 func newRelay(req *request, kind ConsoleKind, m Machine) *relay {
 	r := &relay{req: *req, kind: kind, machine: m, holder: holderOf(&req.principal), input: make(chan []byte)}
 	r.preserveSession = kind == GraphicalConsole && req.r.URL.Query().Get("preserveSession") == "true"
+	r.wantsStatus = req.r.URL.Query().Get("status") == "true"
 	r.use = newConsoleUse(req, kind)
 	if kind.isExclusive() {
 		r.onlyIfFree = req.r.URL.Query().Get("takeOver") == "false"
@@ -84,6 +88,21 @@ func (r *relay) readClient(ctx context.Context) {
 		}
 	}
 	r.cancel(closeClientGone)
+}
+
+// write sends a message unless the relay is closing, and reports whether it has.
+func (r *relay) write(ctx context.Context, messageType int, message []byte) bool {
+	// A client that does not read must not delay the closing.
+	defer context.AfterFunc(ctx, func() { _ = r.client.NetConn().SetWriteDeadline(time.Now().Add(time.Second)) })()
+	if ctx.Err() != nil {
+		return false
+	}
+	_ = r.client.SetWriteDeadline(time.Now().Add(consoleTimeout)) // never fails
+	if r.client.WriteMessage(messageType, message) != nil {
+		r.cancel(closeClientGone)
+		return false
+	}
+	return true
 }
 
 func (r *relay) pingClient(ctx context.Context) {

@@ -100,8 +100,9 @@ func (r *relay) checkFree(ctx context.Context) error {
 	return nil
 }
 
+// consoleInUseError ends with a time in RFC 3339, which the web UI shows in the local time zone.
 func consoleInUseError(use audit.ConsoleUse) error {
-	detail := "User " + strconv.Quote(use.User) + " has had this console since " + use.Since.UTC().Format("2 Jan 15:04 MST") + "."
+	detail := "User " + strconv.Quote(use.User) + " has had this console since " + timestamp(use.Since) + "."
 	return &Error{Status: http.StatusConflict, Message: MsgGeneralError, Detail: detail}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // enableConsoles restarts the server with consoles on.
@@ -151,5 +152,27 @@ func TestConsoleNamesTheDeviceThatTheVMLacks(t *testing.T) {
 		redfish.SerialConsole: "serial console", redfish.GraphicalConsole: "graphics device", redfish.ScreenshotConsole: "graphics device",
 	} {
 		console.RequireClosed(t, env.openConsole("cp1.node-1", kind, BasicHeader(Operator)), websocket.CloseInternalServerErr, "The VM has no "+device)
+	}
+}
+
+func TestConsoleThatKubeVirtDoesNotOpenIsNotReportedAsConnected(t *testing.T) {
+	t.Parallel()
+	const cause = "KubeVirt did not open the console."
+	for kind, subresource := range map[redfish.ConsoleKind]string{redfish.SerialConsole: "console", redfish.GraphicalConsole: "vnc"} {
+		t.Run(subresource+" fails", func(t *testing.T) {
+			env := newTenantEnv(t).enableConsoles()
+			require.NoError(t, env.cluster.Faults().Inject("resource=virtualmachineinstances/"+subresource+" status=500"))
+			conn := env.openConsole("cp1.node-0", kind+"?status=true", BasicHeader(Operator))
+			require.NotContains(t, string(console.ReadUntil(t, conn, cause)), `"Connected"`)
+		})
+		t.Run(subresource+" hangs", func(t *testing.T) {
+			tier.Full(t, "waits for the attempt to time out")
+			env := newTenantEnv(t).enableConsoles()
+			require.NoError(t, env.cluster.Faults().Inject("resource=virtualmachineinstances/"+subresource+" hang"))
+			conn := env.openConsole("cp1.node-0", kind+"?status=true", BasicHeader(Operator))
+			console.ReadUntil(t, conn, `"Connecting"`)
+			_, _, err := conn.ReadMessage()
+			require.Equal(t, &websocket.CloseError{Code: websocket.CloseTryAgainLater, Text: cause}, err)
+		})
 	}
 }

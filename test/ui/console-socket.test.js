@@ -7,6 +7,8 @@ import { button, confirm } from './page.js';
 
 /** @typedef {import('./harness.js').Page} Page */
 
+const connected = JSON.stringify({ State: 'Connected' });
+
 /** Opens the serial console of a scripted guest. @param {import('node:test').TestContext} t @param {import('./harness.js').Server} server */
 async function openScripted(t, server, history = '') {
   /** @type {import('playwright-core').WebSocketRoute[]} */
@@ -18,6 +20,7 @@ async function openScripted(t, server, history = '') {
     await page.route(/\/History$/, (route) => route.fulfill({ body: history }));
     await page.routeWebSocket(/SerialConsole/, (socket) => {
       sockets.push(socket);
+      socket.send(connected);
       socket.onMessage((message) => received.push(Buffer.from(message)));
     });
   }
@@ -115,14 +118,33 @@ describe('a scripted serial console', { concurrency: true }, () => {
           await eventually(async () => assert.equal(sockets.length, index + 2));
           await expectStatus(page, /^Connected/);
         }
-        const takesOver = sockets.map((socket) => !socket.url().endsWith('?takeOver=false'));
+        const takesOver = sockets.map((socket) => !socket.url().endsWith('takeOver=false'));
         assert.deepEqual(takesOver, [false, ...codes.map((code) => code === 4409)]);
+      });
+
+      test('an attempt that hangs does not count as connected, and leaves the cause of the last failure', async (t) => {
+        /** @type {import('playwright-core').WebSocketRoute[]} */
+        const sockets = [];
+        const prepare = (/** @type {Page} */ page) =>
+          page.routeWebSocket(/SerialConsole/, (socket) => {
+            socket.send(JSON.stringify({ State: 'Connecting' }));
+            socket.send(Buffer.from(`attempt ${sockets.push(socket)} `)); // shows that the page has read the status
+          });
+        const page = await openConsole(t, server, 'cp1.node-0/serial', { prepare });
+        await expectSerial(page, /attempt 1/);
+        await expectStatus(page, /^Connecting/);
+        await sockets[0].close({ code: 1013, reason: 'The cause.' });
+        await expectSerial(page, /attempt 2/);
+        await expectStatus(page, /^Reconnecting The cause\./);
+        assert.doesNotMatch(await serialText(page), /State/);
       });
 
       test('a handshake that a proxy refuses is explained and retried', async (t) => {
         let blocked = true;
         const prepare = (/** @type {Page} */ page) =>
-          page.routeWebSocket(/SerialConsole/, (socket) => blocked && socket.close({ code: 1006 }));
+          page.routeWebSocket(/SerialConsole/, (socket) =>
+            blocked ? socket.close({ code: 1006 }) : socket.send(connected),
+          );
         const page = await openConsole(t, server, 'cp1.node-0/serial', { prepare });
         await expectStatus(page, /^Reconnecting.*proxy/);
         blocked = false;

@@ -25,6 +25,7 @@ import { loadXtermViewer } from './xterm.js';
  * @property {(socket: WebSocket) => void} attach Takes each new socket, once it is open.
  * @property {() => void} focus
  * @property {HTMLElement} [controls]
+ * @property {HTMLElement} [alert] Tells what has become of an action of the controls.
  * @property {(text: string) => void} [print] Only for the serial console.
  * @property {() => void} [destroy]
  */
@@ -38,10 +39,14 @@ const states = {
   reconnecting: ['Reconnecting', 'warning'],
   inUse: ['In use', 'warning'],
   takenOver: ['Taken over', 'warning'],
+  free: ['No longer in use', ''],
   closed: ['Disconnected', 'error'],
   denied: ['Not allowed', 'error'],
   disabled: ['Consoles are off', ''],
 };
+
+/** The states in which the user can connect without taking the console over. @type {Record<string, string | undefined>} */
+const connectLabels = { closed: 'Reconnect', inUse: 'Try again', free: 'Connect' };
 
 /** @type {Status} */
 const disabled = { state: 'disabled', detail: howToEnable };
@@ -70,7 +75,7 @@ class ConsoleView {
   #detail = el('span', { class: 'muted' });
   #stage = el('div', { class: 'console-stage', tabindex: -1 });
   #hint = el('p', { class: 'console-hint muted' });
-  #reconnect = el('button', { class: 'primary', onclick: () => this.start().then(() => this.#focus()) }, 'Reconnect');
+  #reconnect = el('button', { onclick: () => this.start().then(() => this.#focus()) });
   #takeOver = el('button', { class: 'primary', onclick: () => this.#askToTakeOver() }, 'Take over');
   #fullScreen = el('button', { onclick: () => this.#toggleFullScreen() }, 'Full screen');
 
@@ -115,6 +120,7 @@ class ConsoleView {
       if (!this.#viewer) {
         this.#viewer = createViewer(this.#stage);
         if (this.#viewer.controls) this.#fullScreen.before(this.#viewer.controls);
+        if (this.#viewer.alert) this.#stage.before(this.#viewer.alert);
         const history = this.#viewer.print && hasGuest(this.#system) && (await readHistory(uri));
         if (signal.aborted) return;
         if (history) this.#viewer.print?.(history);
@@ -146,9 +152,11 @@ class ConsoleView {
     this.#stage.hidden = this.#hint.hidden = unavailable;
     this.#fullScreen.hidden = unavailable && !document.fullscreenElement;
     const isTaken = state === 'inUse' || state === 'takenOver';
-    this.#reconnect.hidden = state !== 'closed';
+    setText(this.#reconnect, connectLabels[state] ?? '');
+    this.#reconnect.hidden = !connectLabels[state];
+    this.#reconnect.classList.toggle('primary', !isTaken);
     this.#takeOver.hidden = !isTaken && !this.#status.mayBeInUse;
-    if (this.#viewer?.controls) this.#viewer.controls.hidden = unavailable || isTaken;
+    if (this.#viewer?.controls) this.#viewer.controls.hidden = unavailable || isTaken || state === 'free';
   }
 
   #focus() {
@@ -209,14 +217,15 @@ function isEnabled(system) {
 }
 
 /**
- * A socket is open but silent while no VMI runs.
+ * Says why no VMI runs.
  * @param {Status} status @param {System} system
  * @returns {{state: keyof typeof states, detail?: string}}
  */
-function withPower(status, system) {
-  const power = system.PowerState;
-  if (status.state !== 'connected' || hasGuest(system) || (power !== 'Off' && power !== 'PoweringOn')) return status;
-  return { state: power === 'Off' ? 'waiting' : 'starting', detail: 'The console connects as soon as the VM runs.' };
+function withPower({ state, detail }, { PowerState: power }) {
+  if (state !== 'noGuest') return { state, detail };
+  const promise = 'The console connects as soon as the VM runs.';
+  if (power === 'Off') return { state: 'waiting', detail: promise };
+  return { state: power === 'PoweringOn' ? 'starting' : 'connecting', detail: promise };
 }
 
 /** Leaves equal text alone, so that a screen reader does not repeat it. @param {Node} node @param {string} text */

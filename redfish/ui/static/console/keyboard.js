@@ -1,9 +1,17 @@
 // Types on the screen's keyboard: key combinations that the browser or its host would catch, and text.
 import { confirm } from '../dialog.js';
 import { el, render } from '../dom.js';
-import { field, muted } from '../widgets.js';
+import { field, muted, reportNotice } from '../widgets.js';
+import { watchForReset } from './reset.js';
 
-/** @typedef {(keysym: number, down: boolean) => void} SendKey */
+/**
+ * @typedef {object} Screen
+ * @property {WebSocket} socket
+ * @property {HTMLCanvasElement} canvas
+ * @property {HTMLElement} alert Outlasts the connection.
+ * @property {(keysym: number, down: boolean) => void} sendKey
+ * @property {() => void} focus
+ */
 
 // X11 keysyms. That of a printable ASCII character is its code.
 const [shift, ctrl, alt, tab, enter, f1] = [0xffe1, 0xffe3, 0xffe9, 0xff09, 0xff0d, 0xffbe];
@@ -30,15 +38,17 @@ export class Keyboard {
   /** @type {AbortController | undefined} */
   #typing;
   #closed = new AbortController();
-  #sendKey;
-  #focus;
+  /** What is left of a text whose typing has stopped. */
+  #rest = '';
+  #screen;
 
-  /** @param {WebSocket} socket @param {SendKey} sendKey @param {() => void} focus Focuses the screen. */
-  constructor(socket, sendKey, focus) {
-    this.#sendKey = sendKey;
-    this.#focus = focus;
+  /** @param {Screen} screen */
+  constructor(screen) {
+    this.#screen = screen;
     // After a reboot, the rest of a password would reach another prompt.
-    socket.addEventListener('close', () => this.#closed.abort());
+    screen.socket.addEventListener('lost', () =>
+      this.#closed.abort('The connection to the screen was lost, so the last of them may not have arrived.'),
+    );
     this.#render();
   }
 
@@ -48,10 +58,11 @@ export class Keyboard {
     if (this.#typing)
       return render(
         this.root,
-        button('stop', () => this.#typing?.abort(), `Stop typing (${percent}%)`),
+        button('stop', () => this.#typing?.abort(''), `Stop typing (${percent}%)`),
       );
     render(
       this.root,
+      this.#rest !== '' && button('Type the rest', () => this.#paste(this.#rest)),
       button('Paste text', () => this.#paste()),
       button('Send keys', () => this.#chooseKeys()),
       button('Send Ctrl-Alt-Del', () => this.#pressAndFocus([ctrl, alt, 0xffff])),
@@ -60,14 +71,14 @@ export class Keyboard {
 
   /** @param {number[]} keys */
   #press(keys) {
-    for (const key of keys) this.#sendKey(key, true);
-    for (const key of keys.toReversed()) this.#sendKey(key, false);
+    for (const key of keys) this.#screen.sendKey(key, true);
+    for (const key of keys.toReversed()) this.#screen.sendKey(key, false);
   }
 
   /** @param {number[]} keys */
   #pressAndFocus(keys) {
     this.#press(keys);
-    this.#focus(); // a login or the firmware's menu keys come next
+    this.#screen.focus(); // a login or the firmware's menu keys come next
   }
 
   async #chooseKeys() {
@@ -77,7 +88,7 @@ export class Keyboard {
     if (await confirm(question, field('Key combination', select))) this.#pressAndFocus(combinations[select.value]);
   }
 
-  async #paste() {
+  async #paste(initial = '') {
     // A spell checker can send the text, which is often a secret, to a service.
     const area = el('textarea', {
       rows: 6,
@@ -87,6 +98,7 @@ export class Keyboard {
       autocomplete: 'off',
       autocapitalize: 'off',
     });
+    area.value = initial;
     area.addEventListener('input', () => area.setCustomValidity(whyUntypable(area.value)));
     const hint = muted(
       'The text is typed key by key, so the VM must use a US keyboard layout. A line break presses Enter.',
@@ -100,17 +112,31 @@ export class Keyboard {
 
   /** @param {string} text */
   async #type(text) {
-    this.#typing = new AbortController();
-    const signal = AbortSignal.any([this.#typing.signal, this.#closed.signal]);
-    for (let index = 0; index < text.length && !signal.aborted; index++) {
-      const keys = keysFor(text[index]);
+    const typing = new AbortController();
+    this.#typing = typing;
+    const { canvas, alert } = this.#screen;
+    const signal = AbortSignal.any([typing.signal, this.#closed.signal]);
+    const stopWatching = watchForReset(canvas, () =>
+      typing.abort('The screen has gone blank or changed its size, as it does when the guest reboots.'),
+    );
+    alert.replaceChildren();
+    let typed = 0;
+    for (; typed < text.length && !signal.aborted; typed++) {
+      const keys = keysFor(text[typed]);
       this.#press(keys);
-      this.#render(Math.floor((100 * index) / text.length));
+      this.#render(Math.floor((100 * typed) / text.length));
       await new Promise((resolve) => setTimeout(resolve, 2 * keys.length * eventMs));
     }
+    stopWatching();
     this.#typing = undefined;
+    this.#rest = this.#closed.signal.aborted ? '' : text.slice(typed);
+    if (typed < text.length) {
+      const count = `${typed.toLocaleString()} of ${text.length.toLocaleString()} characters`;
+      const report = `Typing stopped after ${count}. ${signal.reason}`;
+      alert.append(reportNotice({ severity: 'Warning', text: report }, () => alert.replaceChildren()));
+    }
     this.#render();
-    if (this.root.contains(document.activeElement)) this.#focus();
+    if (this.root.contains(document.activeElement)) this.#screen.focus();
   }
 }
 

@@ -15,20 +15,22 @@ export async function loadVncViewer() {
     /** Serves one socket, and removes its canvas when that closes. @type {RFB | undefined} */
     let rfb;
     const controls = el('div');
+    const alert = el('div', { role: 'alert' });
     return {
       controls,
+      alert,
       hint: 'Click the screen to use the keyboard and mouse. Press Ctrl+] to leave it.',
       attach(socket) {
         // The stage holds the focus between two canvases, so that keys reach the firmware after a reboot.
         socket.addEventListener('close', () => stage.contains(document.activeElement) && stage.focus());
         stage.replaceChildren();
         rfb = new RFB(stage, socket);
-        controls.replaceChildren(keyboardOf(rfb, socket).root);
+        const canvas = /** @type {HTMLCanvasElement} */ (stage.querySelector('canvas'));
+        controls.replaceChildren(keyboardOf(rfb, { socket, canvas, alert }).root);
         rfb.scaleViewport = true;
         rfb.background = 'none';
         const attributes = { tabindex: '0', role: 'application', 'aria-label': 'Screen. Press Ctrl+] to leave.' };
-        for (const [name, value] of Object.entries(attributes))
-          stage.querySelector('canvas')?.setAttribute(name, value);
+        for (const [name, value] of Object.entries(attributes)) canvas.setAttribute(name, value);
         if (document.activeElement === stage) rfb.focus();
       },
       focus: () => rfb?.focus(),
@@ -36,17 +38,19 @@ export async function loadVncViewer() {
   };
 }
 
-/** @param {RFB} rfb @param {WebSocket} socket */
-function keyboardOf(rfb, socket) {
-  const keyboard = new Keyboard(
+/** @param {RFB} rfb @param {{socket: WebSocket, canvas: HTMLCanvasElement, alert: HTMLElement}} parts */
+function keyboardOf(rfb, { socket, canvas, alert }) {
+  const keyboard = new Keyboard({
     socket,
-    (keysym, down) => rfb.sendKey(keysym, null, down),
-    () => rfb.focus(),
-  );
+    canvas,
+    alert,
+    sendKey: (keysym, down) => rfb.sendKey(keysym, null, down),
+    focus: () => rfb.focus(),
+  });
   // noVNC drops keys until its handshake is done.
   keyboard.root.disabled = true;
   rfb.addEventListener('connect', () => keyboard.root.removeAttribute('disabled'));
-  socket.addEventListener('close', () => keyboard.root.setAttribute('disabled', ''));
+  socket.addEventListener('lost', () => keyboard.root.setAttribute('disabled', ''));
   return keyboard;
 }
 
