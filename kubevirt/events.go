@@ -41,6 +41,9 @@ func (b *Backend) Follow(notify func(redfish.VMEvent)) (stop func()) {
 			case <-done:
 				return
 			}
+			if b.store.TakeDropped() {
+				notify(redfish.VMEvent{At: b.Now(), Lost: true})
+			}
 		}
 	})
 	b.store.Subscribe(transitions)

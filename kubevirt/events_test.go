@@ -94,6 +94,30 @@ func TestHealthChangeAtADeadlineProducesOneEvent(t *testing.T) {
 	})
 }
 
+func TestTransitionsBeyondTheBufferAreReportedAsLost(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newOfflineBackend()
+		release := make(chan struct{})
+		losses := 0
+		stop := b.Follow(func(e redfish.VMEvent) {
+			<-release
+			if e.Lost {
+				losses++
+			}
+		})
+		m := modeltest.Machine(model.Halted, "ended")
+		for version := range uint64(transitionBuffer + 10) {
+			vm := *m.VM
+			vm.ResourceVersion += version
+			b.store.SetVM(m.Key, &vm)
+		}
+		close(release)
+		synctest.Wait()
+		stop()
+		require.Equal(t, 1, losses)
+	})
+}
+
 // A new or recreated VM is reported without its state. An unsynced namespace produces no events, and none follow stop.
 func TestOnlyTransitionsProduceEvents(t *testing.T) {
 	b := newOfflineBackend()

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -31,6 +32,8 @@ type VMEvent struct {
 	Moved bool
 	// Member means that the VM's [Member] has changed, perhaps because of another VM.
 	Member bool
+	// Lost means that changes of any VMs may have gone unreported. It is for every caller, and needs no Seen.
+	Lost bool
 }
 
 // EventType is deprecated in Redfish, but clients still filter by it.
@@ -51,7 +54,7 @@ const (
 	taskEvents     = "TaskEvent.1.0."
 )
 
-// eventBody is an Event with one record. It has no URI.
+// eventBody is an Event. It has no URI.
 type eventBody struct {
 	ODataType schema        `json:"@odata.type"`
 	ID        string        `json:"Id"`
@@ -75,7 +78,7 @@ type eventRecord struct {
 	Resolution string    `json:"Resolution,omitempty"`
 	Origin     *link     `json:"OriginOfCondition,omitempty"`
 
-	originType schema // empty for a test event
+	originType schema // empty for a test event and for the notice of a loss
 }
 
 // queuedEvent is a VM event or a test event.
@@ -83,6 +86,10 @@ type queuedEvent struct {
 	id string
 	VMEvent
 	test *eventRecord
+}
+
+func newLossEvent(now time.Time) *queuedEvent {
+	return &queuedEvent{id: newRequestID(), VMEvent: VMEvent{At: now, Lost: true}}
 }
 
 // powerEvents are the messages for a new power state.
@@ -102,12 +109,19 @@ func (e *queuedEvent) recordFor(principal auth.Principal) *eventRecord {
 		}
 		return e.test
 	}
+	if e.Lost {
+		m := newMessage(msgEventBufferExceeded, nil)
+		return &eventRecord{
+			Type: eventAlert, ID: e.id, Timestamp: timestamp(e.At), MessageID: m.MessageID, Message: m.Message, Args: m.MessageArgs,
+			Health: m.MessageSeverity, Severity: m.Severity, Resolution: m.Resolution,
+		}
+	}
 	id, visible := e.Seen(principal)
 	if !visible {
 		return nil
 	}
 	r := e.record(id)
-	r.ID, r.MemberID, r.Timestamp = e.id, "0", timestamp(e.At)
+	r.ID, r.Timestamp = e.id, timestamp(e.At)
 	r.Severity = r.Health
 	return &r
 }
@@ -146,9 +160,17 @@ func (o *VMEvent) record(id SystemID) eventRecord {
 	return r
 }
 
-// body encodes the Event payload.
-func (r *eventRecord) body(context string) []byte {
-	text, err := json.Marshal(eventBody{ODataType: schemaEvent, ID: r.ID, Name: "Event", Context: context, Events: []eventRecord{*r}})
+// eventPayload numbers the records and encodes them as one Event. That has the ID of its last record, because a retry may
+// have more records than the attempt before it.
+func eventPayload(context string, records ...eventRecord) []byte {
+	for i := range records {
+		records[i].MemberID = strconv.Itoa(i)
+	}
+	return mustMarshalEvent(eventBody{ODataType: schemaEvent, ID: records[len(records)-1].ID, Name: "Event", Context: context, Events: records})
+}
+
+func mustMarshalEvent(value any) []byte {
+	text, err := json.Marshal(value)
 	if err != nil {
 		panic(err) // our own type
 	}
@@ -166,7 +188,7 @@ type EventFilter struct {
 	Subordinates bool        `json:"subordinates,omitempty"`
 }
 
-// matches is always true for a test event.
+// matches is always true for a test event and for the notice of a loss.
 func (f *EventFilter) matches(r *eventRecord) bool {
 	if r.originType == "" {
 		return true

@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 )
 
-// Delivery is one event on its way to a subscriber.
+// Delivery is one POST of events to a subscriber.
 type Delivery struct {
 	// URL was validated when the subscription was created.
 	URL     string
@@ -94,33 +94,36 @@ func leadAlone(ctx context.Context, notify func(leading bool)) {
 
 // runWorker delivers a subscription's events in order.
 func (s *Service) runWorker(ctx context.Context, sub *subscriber) {
+	sub.queue.worker <- struct{}{}
+	defer func() { <-sub.queue.worker }()
+	defer sub.queue.wake() // for the worker of the changed subscription, if there is one
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-sub.done:
 			return
-		case ev := <-sub.queue:
-			s.deliver(ctx, sub, ev)
+		case <-sub.queue.ready:
+			s.deliver(ctx, sub)
 		}
 	}
 }
 
-// deliver sends one event with retries, authorizing the subscriber before each attempt.
-func (s *Service) deliver(ctx context.Context, sub *subscriber, ev *queuedEvent) {
+// deliver sends one batch with retries. Each attempt authorizes the subscriber, and takes the events that wait by then.
+func (s *Service) deliver(ctx context.Context, sub *subscriber) {
 	delay := s.RetryInterval
 	for failures := 0; ; {
 		principal, allowed := s.authorizeSubscriber(sub.User)
 		if !allowed {
+			sub.queue.discard()
 			return
 		}
-		record := ev.recordFor(principal)
-		if record == nil || !sub.Filter.matches(record) {
+		batch := sub.queue.peek(s.Now(), func(ev *queuedEvent) *eventRecord { return sub.recordOf(ev, principal) })
+		if sub.isStopped() { // the events may be newer than a PATCH
 			return
 		}
-		err := s.send(ctx, sub, record)
-		s.recordDelivery(sub, err)
-		if err == nil {
+		if s.send(ctx, sub, batch) == nil {
+			sub.queue.acknowledge(batch)
 			return
 		}
 		if failures++; failures == deliveryAttempts && sub.Retry == RetryTerminate {
@@ -136,10 +139,25 @@ func (s *Service) deliver(ctx context.Context, sub *subscriber, ev *queuedEvent)
 	}
 }
 
-func (s *Service) send(ctx context.Context, sub *subscriber, record *eventRecord) error {
+// recordOf returns nil if the event is hidden or filtered out.
+func (s *subscriber) recordOf(ev *queuedEvent, principal auth.Principal) *eventRecord {
+	record := ev.recordFor(principal)
+	if record == nil || !s.Filter.matches(record) {
+		return nil
+	}
+	return record
+}
+
+// send makes one attempt, unless the batch has no records.
+func (s *Service) send(ctx context.Context, sub *subscriber, batch eventBatch) error {
+	if len(batch.records) == 0 {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, deliveryTimeout)
 	defer cancel()
-	return s.Sender.Send(ctx, Delivery{URL: sub.Destination, Headers: sub.Headers, Verify: sub.Verify, Body: record.body(sub.Context)})
+	err := s.Sender.Send(ctx, Delivery{URL: sub.Destination, Headers: sub.Headers, Verify: sub.Verify, Body: eventPayload(sub.Context, batch.records...)})
+	s.recordDelivery(sub, err)
+	return err
 }
 
 // recordDelivery updates the subscriber's status and logs transitions.

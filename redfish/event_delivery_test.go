@@ -62,11 +62,13 @@ func (r *fakeSender) setFailing(url string, failing bool) {
 type pushEnv struct {
 	*streamEnv
 	*fakeSender
+	// unread holds the records of the last delivery that nextMessageID has not returned yet.
+	unread []any
 }
 
 func newPushEnv(t *testing.T, change ...func(*redfish.Options)) *pushEnv {
 	t.Helper()
-	s := &pushEnv{&streamEnv{backend: newBackend()}, &fakeSender{deliveries: make(chan redfish.Delivery, 1000), failing: map[string]bool{}, attempts: map[string]int{}}}
+	s := &pushEnv{streamEnv: &streamEnv{backend: newBackend()}, fakeSender: &fakeSender{deliveries: make(chan redfish.Delivery, 1000), failing: map[string]bool{}, attempts: map[string]int{}}}
 	s.opts = options(s.backend)
 	s.opts.Sender, s.opts.RetryInterval = s.fakeSender, 10*time.Millisecond
 	for _, f := range change {
@@ -116,6 +118,18 @@ func (s *pushEnv) nextDelivery(t *testing.T) (redfish.Delivery, map[string]any) 
 		require.Fail(t, "timed out waiting for a delivery")
 		return redfish.Delivery{}, nil
 	}
+}
+
+// nextMessageID returns that of the next record, however the records are spread over deliveries.
+func (s *pushEnv) nextMessageID(t *testing.T) string {
+	t.Helper()
+	if len(s.unread) == 0 {
+		_, event := s.nextDelivery(t)
+		s.unread = event["Events"].([]any)
+	}
+	record := s.unread[0].(map[string]any)
+	s.unread = s.unread[1:]
+	return record["MessageId"].(string)
 }
 
 // Deliveries carry the context and headers. The resource never shows the headers.
@@ -171,8 +185,7 @@ func TestSubscriptionFilters(t *testing.T) {
 			require.Equal(t, http.StatusNoContent, serve(s, post("admin", "/redfish/v1/EventService/Actions/EventService.SubmitTestEvent", end)).Code)
 			var got []string
 			for {
-				_, event := s.nextDelivery(t)
-				id := strings.TrimPrefix(strings.TrimPrefix(onlyRecord(t, event)["MessageId"].(string), "ResourceEvent.1.4."), "TaskEvent.1.0.")
+				id := strings.TrimPrefix(strings.TrimPrefix(s.nextMessageID(t), "ResourceEvent.1.4."), "TaskEvent.1.0.")
 				if id == "TestMessage" {
 					break
 				}
@@ -192,10 +205,8 @@ func TestFailedDeliveryIsRetriedInOrder(t *testing.T) {
 	poll.Until(t, func() bool { return s.attemptCount(destination) > deliveryAttempts }, testwait.Timeout, time.Millisecond)
 	require.Contains(t, serve(s, get("admin", uri)).Body.String(), "The last delivery failed: the destination returned 500")
 	s.setFailing(destination, false)
-	_, event := s.nextDelivery(t)
-	require.Equal(t, "ResourceEvent.1.4.ResourcePoweredOn", onlyRecord(t, event)["MessageId"])
-	_, event = s.nextDelivery(t)
-	require.Equal(t, "ResourceEvent.1.4.ResourcePoweredOff", onlyRecord(t, event)["MessageId"])
+	require.Equal(t, poweredOn, s.nextMessageID(t))
+	require.Equal(t, poweredOff, s.nextMessageID(t))
 	poll.Until(t, func() bool { return !strings.Contains(serve(s, get("admin", uri)).Body.String(), "failed") }, testwait.Timeout, time.Millisecond)
 }
 
@@ -211,7 +222,6 @@ func TestTerminateAfterRetriesDeletesSubscription(t *testing.T) {
 	s.waitForWatch(t, false)
 }
 
-// The failing destination's queue is bounded and drops its oldest events.
 func TestFailingDestinationDoesNotBlockOthers(t *testing.T) {
 	s := newPushEnv(t, func(o *redfish.Options) { o.RetryInterval = 100 * time.Millisecond })
 	s.setFailing(destination, true)
@@ -227,15 +237,10 @@ func TestFailingDestinationDoesNotBlockOthers(t *testing.T) {
 	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOff})
 	s.nextDelivery(t)
 	s.setFailing(destination, false)
-	count, last := 0, ""
-	for last != "ResourceEvent.1.4.ResourcePoweredOff" {
-		d, event := s.nextDelivery(t)
-		require.Equal(t, destination, d.URL)
-		last = onlyRecord(t, event)["MessageId"].(string)
-		count++
+	for range 300 {
+		require.Equal(t, "ResourceEvent.1.4.ResourceChanged", s.nextMessageID(t))
 	}
-	require.Less(t, count, 300)
-	require.GreaterOrEqual(t, count, 256)
+	require.Equal(t, poweredOff, s.nextMessageID(t))
 }
 
 // Delivery stops immediately. The subscription is then deleted, so that a later account of that name cannot inherit it.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"time"
 )
 
 // hub fans events out to subscribers. It watches the backend only while it has recipients.
@@ -13,6 +14,7 @@ type hub struct {
 	// changed signals added or removed subscriptions.
 	changed chan struct{}
 	dropped func(events int)
+	now     func() time.Time
 	// recipients is copy-on-write.
 	recipients atomic.Pointer[[]*subscriber]
 
@@ -26,7 +28,7 @@ type hub struct {
 // subscriber is a subscription and its event queue.
 type subscriber struct {
 	Subscription
-	queue  chan *queuedEvent
+	queue  *eventQueue
 	done   chan struct{}
 	stop   func() // closes done
 	holder holder // of a stream
@@ -40,13 +42,14 @@ const (
 	// Stream limits per replica.
 	maxStreamsPerUser = 10
 	maxStreams        = 100
-	// queueLength is per subscriber. On overflow a stream is closed and a push subscription drops its oldest event.
-	queueLength = 256
+	// electionTime is how long the first subscription may wait for a leader. An older one has had another leader before, or
+	// none for too long.
+	electionTime = 5 * time.Second
 )
 
 func newHub(o *Options, dropped func(int)) *hub {
 	h := &hub{
-		backend: o.Backend, dropped: dropped,
+		backend: o.Backend, dropped: dropped, now: o.Now,
 		subscribers: map[SubscriptionID]*subscriber{}, changed: make(chan struct{}, 1),
 	}
 	h.recipients.Store(&[]*subscriber{})
@@ -55,7 +58,16 @@ func newHub(o *Options, dropped func(int)) *hub {
 
 func newSubscriber(s Subscription) *subscriber {
 	done := make(chan struct{})
-	return &subscriber{Subscription: s, queue: make(chan *queuedEvent, queueLength), done: done, stop: sync.OnceFunc(func() { close(done) })}
+	return &subscriber{Subscription: s, queue: newEventQueue(), done: done, stop: sync.OnceFunc(func() { close(done) })}
+}
+
+func (s *subscriber) isStopped() bool {
+	select {
+	case <-s.done:
+		return true
+	default:
+		return false
+	}
 }
 
 var errShuttingDown = errors.New("service is shutting down")
@@ -121,10 +133,12 @@ func (h *hub) syncSubscriptions(stored map[SubscriptionID]Subscription) {
 		if old != nil && old.Context == sub.Context && old.Retry == sub.Retry { // the only mutable fields
 			continue
 		}
+		next := newSubscriber(sub)
 		if old != nil {
 			old.stop()
+			next.queue = old.queue
 		}
-		h.subscribers[id] = newSubscriber(sub)
+		h.subscribers[id] = next
 	}
 	h.updateRecipients()
 	select {
@@ -158,11 +172,21 @@ func (h *hub) hasPushSubscribers() bool {
 	return false
 }
 
+// setLeading reports a loss when this replica takes over, because nobody has queued events since the last leader stopped.
 func (h *hub) setLeading(leading bool) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.leading = leading
-	h.updateRecipients()
+	h.updateRecipients() // first, so that a subscriber that reads the state after the notice misses nothing
+	if !leading {
+		return
+	}
+	now := h.now()
+	for _, s := range h.subscribers {
+		if !s.isStream() && now.Sub(s.Created) > electionTime {
+			h.enqueue(s, newLossEvent(now))
+		}
+	}
 }
 
 // updateRecipients also starts or stops the backend watch. The caller holds mu.
@@ -202,23 +226,8 @@ func (h *hub) publishTest(r *eventRecord) {
 
 // enqueue never blocks.
 func (h *hub) enqueue(s *subscriber, ev *queuedEvent) {
-	for {
-		select {
-		case <-s.done:
-			return
-		case s.queue <- ev:
-			return
-		default:
-		}
+	if s.queue.push(ev) {
 		h.dropped(1)
-		if s.isStream() {
-			s.stop()
-			return
-		}
-		select {
-		case <-s.queue: // drop the oldest
-		default:
-		}
 	}
 }
 

@@ -3,6 +3,7 @@ package redfish
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -15,6 +16,8 @@ const (
 	// sseTimeout bounds one write to a stream.
 	sseTimeout = 10 * time.Second
 	sseType    = "text/event-stream"
+	// resyncComment tells a client to read the systems again.
+	resyncComment = ": resync\n\n"
 )
 
 // stream is an open stream of server-sent events (DSP0266, section "Server-sent events").
@@ -39,7 +42,7 @@ func (s *Service) scopeOf(principal auth.Principal) streamScope {
 	return scope
 }
 
-// serveSSE streams the events of visible VMs until the client disconnects or loses access. Each event and heartbeat
+// serveSSE streams the events of visible VMs until the client disconnects or loses access. Each batch and heartbeat
 // reauthenticates the request, so a stream keeps its session alive and ends with it.
 func serveSSE(req *request) error {
 	if req.r.Header["Accept"] == nil { // such a client would wait for the body to end
@@ -79,41 +82,47 @@ func (s *stream) run() {
 	ticker := time.NewTicker(heartbeatInterval)
 	defer ticker.Stop()
 	for {
-		var ev *queuedEvent
+		send := s.sendEvents
 		select {
 		case <-s.r.Context().Done():
 			return
 		case <-s.done:
 			return
 		case <-ticker.C:
-		case ev = <-s.queue:
+			send = s.sendHeartbeat
+		case <-s.queue.ready:
 		}
 		principal, err := s.service.Authenticator.Authenticate(s.r)
-		if err != nil || principal.MustChangePassword || !principal.Role.Can(auth.Login) || s.sendEvent(principal, ev) != nil {
+		if err != nil || principal.MustChangePassword || !principal.Role.Can(auth.Login) || send(principal) != nil {
 			return
 		}
 	}
 }
 
-// sendEvent sends ev if the caller may see it, or a heartbeat for nil.
-func (s *stream) sendEvent(principal auth.Principal, ev *queuedEvent) error {
-	if ev == nil {
-		return s.sendHeartbeat(s.service.scopeOf(principal))
-	}
-	record := ev.recordFor(principal)
-	if record == nil {
+// sendEvents sends a batch of the events that the caller may see, each as a message of its own.
+func (s *stream) sendEvents(principal auth.Principal) error {
+	batch := s.queue.peek(s.service.Now(), func(ev *queuedEvent) *eventRecord { return s.recordOf(ev, principal) })
+	s.queue.acknowledge(batch) // a failed write ends the stream
+	if len(batch.records) == 0 {
 		return nil
 	}
-	return s.write("id: " + ev.id + "\ndata: " + string(record.body("")) + "\n\n") // JSON has no line breaks
+	var text strings.Builder
+	for i, ev := range batch.events {
+		text.WriteString("id: " + ev.id + "\ndata: " + string(eventPayload("", batch.records[i])) + "\n\n") // JSON has no line breaks
+		if ev.Lost {
+			text.WriteString(resyncComment)
+		}
+	}
+	return s.write(text.String())
 }
 
 // sendHeartbeat also tells a client when to read the systems again, so that it need not poll. That is a comment rather
 // than an event, because nothing that this client sees need have changed.
-func (s *stream) sendHeartbeat(scope streamScope) error {
+func (s *stream) sendHeartbeat(principal auth.Principal) error {
 	text := ": alive\n\n"
-	if scope != s.scope {
+	if scope := s.service.scopeOf(principal); scope != s.scope {
 		s.scope = scope
-		text += ": resync\n\n"
+		text += resyncComment
 	}
 	return s.write(text)
 }

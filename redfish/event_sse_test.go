@@ -432,43 +432,49 @@ func TestStreamsEndWithTheService(t *testing.T) {
 // stalledWriter blocks after the first write until it is released.
 type stalledWriter struct {
 	*httptest.ResponseRecorder
-	started, release chan struct{}
+	release chan struct{}
 }
 
 func (s *stalledWriter) Write(b []byte) (int, error) {
 	if s.Body.Len() > 0 {
 		<-s.release
-	} else {
-		defer close(s.started)
 	}
 	return s.ResponseRecorder.Write(b)
 }
 
-func TestSlowStreamIsClosedWithoutBlockingOthers(t *testing.T) {
-	s := newStreamEnv(t)
-	r := request(http.MethodGet, streams, "admin", "").WithContext(t.Context())
-	r.Header.Set("Accept", "text/event-stream")
-	w := &stalledWriter{httptest.NewRecorder(), make(chan struct{}), make(chan struct{})}
-	stopped := make(chan struct{})
-	go func() { s.ServeHTTP(w, r); close(stopped) }()
-	<-w.started
-	other := s.open(t, "operator")
-	for range 200 {
-		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
-	}
-	for range 200 {
-		other.readEvent(t)
-	}
-	for range 200 {
-		s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
-	}
-	for range 200 {
-		other.readEvent(t)
-	}
-	close(w.release)
-	<-stopped
-	require.Less(t, strings.Count(w.Body.String(), "data:"), 400)
-	const dropped = "# HELP kubevirt_redfish_events_dropped_total Events dropped because a subscriber was too slow.\n" +
-		"# TYPE kubevirt_redfish_events_dropped_total counter\nkubevirt_redfish_events_dropped_total 1\n"
-	require.NoError(t, testutil.GatherAndCompare(s.opts.Metrics.(*prometheus.Registry), strings.NewReader(dropped), "kubevirt_redfish_events_dropped_total"))
+func TestSlowStreamLearnsOfItsLossWithoutBlockingOthers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &streamEnv{backend: newBackend()}
+		s.opts = options(s.backend)
+		var ids atomic.Int64
+		s.opts.NewRequestID = func() string { return strconv.FormatInt(ids.Add(1), 10) }
+		s.Service = redfish.New(s.opts)
+		slow := &stalledWriter{httptest.NewRecorder(), make(chan struct{})}
+		other := httptest.NewRecorder()
+		for _, w := range []http.ResponseWriter{slow, other} {
+			r := request(http.MethodGet, streams, "admin", "")
+			r.Header.Set("Accept", "text/event-stream")
+			go s.ServeHTTP(w, r)
+		}
+		for _, count := range []int{1, queueLength, 2} {
+			synctest.Wait()
+			s.emitPower(count, redfish.PowerOn)
+			synctest.Wait()
+		}
+		close(slow.release)
+		synctest.Wait()
+		s.EndStreams()
+		synctest.Wait()
+
+		messages := strings.Split(slow.Body.String(), "\n\n")
+		require.Contains(t, messages[1], poweredOn)
+		require.Contains(t, messages[2], lossNotice)
+		require.Equal(t, ": resync", messages[3])
+		require.Equal(t, 1+1+queueLength, strings.Count(slow.Body.String(), "data:"))
+		require.Equal(t, 1+queueLength+2, strings.Count(other.Body.String(), "data:"))
+		require.NotContains(t, other.Body.String(), lossNotice)
+		const dropped = "# HELP kubevirt_redfish_events_dropped_total Events dropped because a subscriber was too slow.\n" +
+			"# TYPE kubevirt_redfish_events_dropped_total counter\nkubevirt_redfish_events_dropped_total 2\n"
+		require.NoError(t, testutil.GatherAndCompare(s.opts.Metrics.(*prometheus.Registry), strings.NewReader(dropped), "kubevirt_redfish_events_dropped_total"))
+	})
 }

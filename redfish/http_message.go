@@ -56,6 +56,7 @@ const (
 	MsgPropertyValueOutOfRange       MessageID = "PropertyValueOutOfRange"
 	MsgResourceAlreadyExists         MessageID = "ResourceAlreadyExists"
 	MsgResourceCannotBeDeleted       MessageID = "ResourceCannotBeDeleted"
+	msgEventBufferExceeded           MessageID = "EventBufferExceeded"
 	msgSuccess                       MessageID = "Success"
 )
 
@@ -118,6 +119,7 @@ var messages = map[MessageID]message{
 	MsgResourceAlreadyExists:         {3, HealthCritical, "A resource of type %s with %s set to %s already exists.", "Use another value or the existing resource."},
 	MsgResourceCannotBeDeleted:       {0, HealthCritical, "This resource cannot be deleted.", "None."},
 	MsgEventSubscriptionLimit:        {0, HealthCritical, "The limit on subscriptions and streams has been reached.", "Delete an unused one and retry."},
+	msgEventBufferExceeded:           {0, HealthWarning, "Some events may have been lost.", "Read the resources again for their current state."},
 	MsgInternalError:                 {0, HealthCritical, "The request failed with an internal error.", "Search the service log for the response's X-Request-Id."},
 }
 

@@ -103,7 +103,7 @@ func testEventActionInfo(*Service) resource {
 // record builds the event, with id and now as defaults.
 func (t *testEvent) record(id string, now time.Time) *eventRecord {
 	r := &eventRecord{
-		Type: valueOr(t.kind, eventOther), ID: valueOr(t.id, id), MemberID: "0", Timestamp: valueOr(t.at, timestamp(now)), GroupID: t.group,
+		Type: valueOr(t.kind, eventOther), ID: valueOr(t.id, id), Timestamp: valueOr(t.at, timestamp(now)), GroupID: t.group,
 		MessageID: *t.messageID, Message: valueOr(t.message, ""), Args: valueOr(t.args, []string{}), Health: valueOr(t.health, HealthOK),
 	}
 	if t.health == nil && slices.Contains(severities, valueOr(t.severity, "")) { // the deprecated parameter is free text

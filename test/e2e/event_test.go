@@ -24,7 +24,8 @@ const eventServiceURI = "/redfish/v1/EventService"
 
 type eventRecord struct{ MessageID, Origin string }
 
-func parseEvent(text []byte) (eventRecord, error) {
+// parseEvents returns nothing for a text that is no Event.
+func parseEvents(text []byte) (records []eventRecord) {
 	var event struct {
 		Events []struct {
 			MessageID         string `json:"MessageId"`
@@ -33,11 +34,13 @@ func parseEvent(text []byte) (eventRecord, error) {
 			}
 		}
 	}
-	err := json.Unmarshal(text, &event)
-	if err != nil || len(event.Events) != 1 {
-		return eventRecord{}, err
+	if json.Unmarshal(text, &event) != nil {
+		return nil
 	}
-	return eventRecord{event.Events[0].MessageID, event.Events[0].OriginOfCondition.ID}, nil
+	for _, e := range event.Events {
+		records = append(records, eventRecord{e.MessageID, e.OriginOfCondition.ID})
+	}
+	return records
 }
 
 var acceptEvents = http.Header{"Accept": {"text/event-stream"}}
@@ -56,7 +59,7 @@ func openStream(t *testing.T, p *Product, header http.Header) <-chan eventRecord
 		defer func() { _ = response.Body.Close() }()
 		for lines := bufio.NewScanner(response.Body); lines.Scan(); {
 			if data, ok := strings.CutPrefix(lines.Text(), "data: "); ok {
-				if record, err := parseEvent([]byte(data)); err == nil {
+				for _, record := range parseEvents([]byte(data)) {
 					events <- record
 				}
 			}
@@ -187,8 +190,8 @@ func newReceiver(t *testing.T) *receiver {
 			w.WriteHeader(int(status))
 			return
 		}
-		body, err := io.ReadAll(request.Body)
-		if record, parseErr := parseEvent(body); err == nil && parseErr == nil {
+		body, _ := io.ReadAll(request.Body) // an incomplete body has no records
+		for _, record := range parseEvents(body) {
 			r.events <- record
 		}
 	}))

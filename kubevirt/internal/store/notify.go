@@ -90,6 +90,9 @@ func (s *Store) Subscribe(transitions chan<- Transition) {
 	s.transitions = transitions
 }
 
+// TakeDropped reports whether a transition has been dropped since the last call.
+func (s *Store) TakeDropped() bool { return s.hasDropped.Swap(false) }
+
 // publishTransition never blocks: it drops the transition if the channel is full. The caller holds the lock.
 func (s *Store) publishTransition(t Transition) {
 	if s.transitions == nil || !t.Before.HasVM() && !t.After.HasVM() || !s.synced[t.After.Namespace] {
@@ -100,5 +103,6 @@ func (s *Store) publishTransition(t Transition) {
 	case s.transitions <- t:
 	default:
 		s.unannounced++
+		s.hasDropped.Store(true)
 	}
 }

@@ -2,6 +2,7 @@ package store
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -34,6 +35,8 @@ type Store struct {
 	Now      func() time.Time
 	// transitions is nil without a subscriber.
 	transitions chan<- Transition
+	// hasDropped is set when transitions is full.
+	hasDropped atomic.Bool
 }
 
 func New(exposure *auth.Exposure) *Store {
