@@ -2,13 +2,16 @@ package kubevirt
 
 import (
 	"bytes"
+	"context"
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -50,6 +53,27 @@ func TestImageThatCannotBootIsRefusedButCanBeInserted(t *testing.T) {
 	f.insert(t, "node-1", f.images.URL+"/data")
 	f.configure(t, redfish.Change{UEFI: new(false)})
 	f.requireOutcome(t, f.boot(t, "/BIOS", redfish.ResetForceRestart), redfish.TaskCompleted, "")
+}
+
+func TestDryRunOfARunningVMListsTheStorageClassesOnce(t *testing.T) {
+	t.Parallel()
+	type marker struct{} // tells the request's calls from background work
+	var lists atomic.Int64
+	f := startBootFixture(t, sim.Options{}, func(o *Options) {
+		o.Config.Wrap(func(next http.RoundTripper) http.RoundTripper {
+			return promhttp.RoundTripperFunc(func(r *http.Request) (*http.Response, error) {
+				if r.Context().Value(marker{}) != nil && strings.HasSuffix(r.URL.Path, "/storageclasses") {
+					lists.Add(1)
+				}
+				return next.RoundTrip(r)
+			})
+		})
+	})
+	f.powerOn(t)
+	ctx := context.WithValue(t.Context(), marker{}, true)
+	_, _, err := f.node0(t).BootImage(ctx, redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, bootimage.Options{DryRun: true})
+	require.NoError(t, err)
+	require.EqualValues(t, 1, lists.Load())
 }
 
 func TestSystemReportsWhatTheFirmwareHasDoneWithTheImage(t *testing.T) {

@@ -44,9 +44,7 @@ type BootRequest struct {
 func (in *insertion) checkBootable(ctx context.Context, firmware iso.Firmware) (imagesource.Found, error) {
 	isChecked := in.bootCheck.image == in.Image && in.bootCheck.unverified == in.skipsVerification()
 	if !isChecked {
-		probe := in.sourceProbe()
-		probe.mustBoot = true
-		*in.bootCheck = BootCheck{image: in.Image, unverified: in.skipsVerification(), result: probe.runPatiently(ctx)}
+		*in.bootCheck = BootCheck{image: in.Image, unverified: in.skipsVerification(), result: in.probeISO(ctx)}
 	}
 	found, err := in.accept(in.bootCheck.result)
 	if err != nil {
@@ -56,4 +54,13 @@ func (in *insertion) checkBootable(ctx context.Context, firmware iso.Firmware) (
 		return found, redfish.Refuse(redfish.ErrInvalid, remedy.Failure(defect))
 	}
 	return found, nil
+}
+
+func (in *insertion) probeISO(ctx context.Context) probeResult {
+	probe := in.sourceProbe()
+	probe.mustBoot = true
+	if in.isDryRun {
+		return probe.runShared(ctx, in.m.Name)
+	}
+	return probe.runPatiently(ctx)
 }

@@ -35,8 +35,8 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 		return nil, errImportLimit
 	}
 	defer release()
-	desired, err := r.desiredVolume(ctx, m, device, medium, size)
-	if err != nil {
+	desired := s.dataVolume(m, device, medium, size)
+	if err := r.adaptVolume(ctx, m, desired, r.listClassesOnce(ctx)); err != nil {
 		return nil, err
 	}
 	if skipsVerification(desired) && s.Importer.enabled() {
@@ -63,18 +63,17 @@ func (r *Reconciler) createVolume(ctx context.Context, m *model.Machine, device 
 	return v, nil
 }
 
-// desiredVolume returns a medium's DataVolume, adapted to the cluster.
-func (r *Reconciler) desiredVolume(ctx context.Context, m *model.Machine, device redfish.MediaID, medium *model.Medium, size int64) (*cdiv1beta1.DataVolume, error) {
-	desired := r.settingsFor(m).dataVolume(m, device, medium, size)
-	if medium.IsUpload() {
-		desired.Spec.Source = &cdiv1beta1.DataVolumeSource{Upload: &cdiv1beta1.DataVolumeSourceUpload{}}
-	} else if err := r.checkCABundle(ctx, m.Namespace, desired.Spec.Source.HTTP); err != nil {
-		return nil, err
+// adaptVolume adapts a medium's DataVolume to the cluster.
+func (r *Reconciler) adaptVolume(ctx context.Context, m *model.Machine, desired *cdiv1beta1.DataVolume, listClasses classLister) error {
+	if source := desired.Spec.Source.HTTP; source != nil {
+		if err := r.checkCABundle(ctx, m.Namespace, source); err != nil {
+			return err
+		}
 	}
-	if err := r.chooseModes(ctx, m, desired.Spec.Storage); err != nil {
-		return nil, err
+	if err := r.chooseModes(ctx, m, desired.Spec.Storage, listClasses); err != nil {
+		return err
 	}
-	return desired, r.bindBesideGuest(ctx, m, desired)
+	return bindBesideGuest(m, desired, listClasses)
 }
 
 // isVerificationForced reports whether the CRD of an old CDI has pruned the field that skips TLS verification.
@@ -118,6 +117,10 @@ func (s *Settings) dataVolume(m *model.Machine, device redfish.MediaID, medium *
 	} else {
 		annotations[markers.Medium] = model.MediumLabel(device, medium.Insertion)
 	}
+	from := &cdiv1beta1.DataVolumeSource{HTTP: source}
+	if medium.IsUpload() {
+		from = &cdiv1beta1.DataVolumeSource{Upload: &cdiv1beta1.DataVolumeSourceUpload{}}
+	}
 	return &cdiv1beta1.DataVolume{
 		TypeMeta: metav1.TypeMeta{APIVersion: "cdi.kubevirt.io/v1beta1", Kind: "DataVolume"},
 		ObjectMeta: metav1.ObjectMeta{
@@ -125,7 +128,7 @@ func (s *Settings) dataVolume(m *model.Machine, device redfish.MediaID, medium *
 			Annotations:     annotations,
 			OwnerReferences: []metav1.OwnerReference{m.OwnerReference()},
 		},
-		Spec: cdiv1beta1.DataVolumeSpec{Source: &cdiv1beta1.DataVolumeSource{HTTP: source}, Storage: s.storageSpec(size)},
+		Spec: cdiv1beta1.DataVolumeSpec{Source: from, Storage: s.storageSpec(size)},
 	}
 }
 

@@ -61,8 +61,9 @@ const errPacked = setupError("The image is compressed or a disk image. Without c
 // dryRun sends the requests that start an import, without effect. The background probe may yet find an unknown size, so
 // it asks for the smallest volume then.
 func (in *insertion) dryRun(ctx context.Context, medium *model.Medium, found imagesource.Found) error {
-	desired, err := in.r.desiredVolume(ctx, in.m, in.device, medium, max(found.Size, 1))
-	if err != nil {
+	desired := in.settings.dataVolume(in.m, in.device, medium, max(found.Size, 1))
+	listClasses := in.r.listClassesOnce(ctx)
+	if err := in.r.adaptVolume(ctx, in.m, desired, listClasses); err != nil {
 		return err
 	}
 	admitted, err := in.r.postDataVolume(ctx, desired, metav1.DryRunAll)
@@ -70,23 +71,23 @@ func (in *insertion) dryRun(ctx context.Context, medium *model.Medium, found ima
 	case err != nil:
 		return err
 	case !isVerificationForced(desired, admitted):
-		return in.checkStorageClass(ctx, admitted.Spec.Storage.Class)
+		return in.checkStorageClass(admitted.Spec.Storage.Class, listClasses)
 	case !in.settings.Importer.enabled():
 		return in.settings.Importer.check()
 	case found.PackedSize > 0:
 		return errPacked
 	default:
-		return in.dryRunImporter(ctx, medium, desired)
+		return in.dryRunImporter(ctx, medium, desired, listClasses)
 	}
 }
 
 // dryRunImporter is dryRun for the built-in importer.
-func (in *insertion) dryRunImporter(ctx context.Context, medium *model.Medium, desired *cdiv1beta1.DataVolume) error {
+func (in *insertion) dryRunImporter(ctx context.Context, medium *model.Medium, desired *cdiv1beta1.DataVolume, listClasses classLister) error {
 	pvc, err := in.r.postPVC(ctx, desired, metav1.DryRunAll)
 	if err != nil {
 		return err
 	}
-	if err := in.checkStorageClass(ctx, pvc.Class); err != nil {
+	if err := in.checkStorageClass(pvc.Class, listClasses); err != nil {
 		return err
 	}
 	if err := in.r.resolveImage(ctx, &in.settings.Importer); err != nil {
@@ -102,12 +103,12 @@ func (in *insertion) dryRunImporter(ctx context.Context, medium *model.Medium, d
 
 // checkStorageClass returns an error if the named class, or else a default class, does not exist. Admission accepts such
 // a volume, which then stays pending. Static PersistentVolumes need no class, but CDI needs an access mode for them.
-func (in *insertion) checkStorageClass(ctx context.Context, name string) error {
+func (in *insertion) checkStorageClass(name string, listClasses classLister) error {
 	if in.settings.AccessMode != "" {
 		return nil
 	}
-	var classes storagev1.StorageClassList
-	if err := in.r.GetOptional(ctx, storageClassesPath, &classes); err != nil || classes.Kind == "" {
+	classes, err := listClasses()
+	if err != nil || classes.Kind == "" {
 		return err // without the permission, nothing is known
 	}
 	switch {

@@ -24,7 +24,9 @@ type insertion struct {
 	distrusted bool
 	// bootCheck is required for an image that must boot.
 	bootCheck *BootCheck
-	probed    probeResult
+	// isDryRun lets the check of the image share a probe with the requests for other VMs.
+	isDryRun bool
+	probed   probeResult
 	// probeDeadline is when a prompt probe has or would have timed out. It is zero for any other.
 	probeDeadline time.Time
 }

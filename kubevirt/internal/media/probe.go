@@ -73,14 +73,19 @@ const (
 
 // runPatiently is run for a request whose result matters more than a prompt response.
 func (p sourceProbe) runPatiently(ctx context.Context) probeResult {
+	ctx, cancel := context.WithTimeout(ctx, p.patience(ctx))
+	defer cancel()
+	return p.run(ctx)
+}
+
+// patience returns how long such a request can wait for the source.
+func (p sourceProbe) patience(ctx context.Context) time.Duration {
 	timeout := max(patientTimeout, p.r.ProbeTimeout)
 	if deadline, ok := ctx.Deadline(); ok {
 		left := time.Until(deadline)
 		timeout = min(timeout, max(left-writeReserve, left/2))
 	}
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	return p.run(ctx)
+	return timeout
 }
 
 // certificateFailure returns why the importer will reject the certificate too, or nothing if it may not. The importer is also

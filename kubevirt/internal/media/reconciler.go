@@ -33,7 +33,8 @@ type Reconciler struct {
 
 	current atomic.Pointer[Settings]
 	// profiles is nil until RefreshProfiles has run.
-	profiles atomic.Pointer[profileCache]
+	profiles     atomic.Pointer[profileCache]
+	dryRunProbes sharedProbes
 }
 
 // backgroundProbeTimeout limits the probe of an image server that did not respond during the request.

@@ -43,7 +43,7 @@ func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request 
 func (r *Reconciler) stagedInsertion(m *model.Machine, request *BootRequest) *insertion {
 	// The dry run must know that the import is staged. The current medium still supplies the device's settings.
 	staged := m.WithStaged(m.Medium(redfish.MediaCd))
-	return &insertion{r: r, m: staged, device: redfish.MediaCd, Medium: request.Medium, settings: r.settingsFor(m), bootCheck: &request.Check}
+	return &insertion{r: r, m: staged, device: redfish.MediaCd, Medium: request.Medium, settings: r.settingsFor(m), bootCheck: &request.Check, isDryRun: request.DryRun}
 }
 
 // prepareUpload is prepare for an image that has no source to probe.
@@ -76,12 +76,12 @@ const selectedNodeAnnotation = "volume.kubernetes.io/selected-node"
 
 // bindBesideGuest lets a staged import run without a consumer. That would be the next VMI, but the running guest is
 // stopped only for an image that is complete.
-func (r *Reconciler) bindBesideGuest(ctx context.Context, m *model.Machine, desired *cdiv1beta1.DataVolume) error {
+func bindBesideGuest(m *model.Machine, desired *cdiv1beta1.DataVolume, listClasses classLister) error {
 	if !m.IsStaged() || !m.IsActive() || m.VMI.Node == "" {
 		return nil
 	}
-	var classes storagev1.StorageClassList
-	if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
+	classes, err := listClasses()
+	if err != nil {
 		return err
 	}
 	name := ptr.Deref(cmp.Or(desired.Spec.Storage.StorageClassName, storageclass.Default(classes.Items)), "")

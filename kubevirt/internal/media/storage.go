@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -27,13 +28,24 @@ func (s *Settings) volumeSize(size int64) int64 {
 	}
 }
 
+// classLister returns the cluster's StorageClasses. The list has no Kind if they may not be read.
+type classLister func() (storagev1.StorageClassList, error)
+
+// listClassesOnce returns a lister for the steps of one request, which makes at most one API call.
+func (r *Reconciler) listClassesOnce(ctx context.Context) classLister {
+	return sync.OnceValues(func() (classes storagev1.StorageClassList, err error) {
+		err = r.GetOptional(ctx, storageClassesPath, &classes)
+		return classes, err
+	})
+}
+
 // chooseModes sets the modes that the configuration leaves open, where CDI would choose badly or not at all.
-func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec) error {
+func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage *cdiv1beta1.StorageSpec, listClasses classLister) error {
 	if storage.AccessModes != nil {
 		return nil
 	}
-	var classes storagev1.StorageClassList
-	if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
+	classes, err := listClasses()
+	if err != nil {
 		return err
 	}
 	if err := r.keepMigratable(ctx, m, storage, classes.Items); err != nil || storage.AccessModes != nil {
