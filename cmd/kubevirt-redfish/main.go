@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memorylimit"
 )
 
 func main() { os.Exit(run()) }
@@ -22,5 +23,6 @@ func run() int {
 		Revision: build.Revision,
 		Env:      os.LookupEnv, //nolint:forbidigo // this is main
 	}
+	go memorylimit.Follow(ctx, os.DirFS("/"), factory.Env)
 	return cmd.Run(ctx, os.Args[1:], cmd.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
 }
