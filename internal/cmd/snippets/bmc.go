@@ -2,10 +2,7 @@ package snippets
 
 import (
 	"encoding/pem"
-	"regexp"
 	"strings"
-
-	"go.yaml.in/yaml/v3"
 )
 
 // secretsPath is apart from the other objects, so that those can be committed.
@@ -20,7 +17,10 @@ func (h *host) credentials() credentials {
 	return credentials{Username: quoted(h.Username), Password: quoted(h.Password)}
 }
 
-func (h *host) credentialsName() string { return h.Name + "-bmc-secret" }
+// credentialsSuffix follows the host's name in that of its Secret.
+const credentialsSuffix = "-bmc-secret" //nolint:gosec // a part of a name
+
+func (h *host) credentialsName() string { return h.Name + credentialsSuffix }
 
 // bmcSecret returns a copy of the VM's Secret, because Metal3 deletes it with the BareMetalHost.
 func (s *snippet) bmcSecret(h *host) manifest {
@@ -60,38 +60,4 @@ func (s *snippet) insecureNote() lineComment {
 		return ""
 	}
 	return "from --insecure, for an Ironic that cannot be given the BMC's CA"
-}
-
-var separatorLine = regexp.MustCompile(`(?m)^---\n`)
-
-// updateSecrets returns the generated text with one Secret for each host in the directory. The selected hosts get their
-// current login, or the next apply would undo a change of password. The others keep theirs.
-func (s *snippet) updateSecrets(generated string) (string, error) {
-	secrets := map[string]string{}
-	for _, text := range separatorLine.Split(generated, -1) {
-		var secret struct{ Metadata struct{ Name string } }
-		_ = yaml.Unmarshal([]byte(text), &secret) // the checksum has shown that snippets wrote it
-		secrets[secret.Metadata.Name] = text
-	}
-	for _, h := range s.Hosts {
-		text, err := encode(s.bmcSecret(h))
-		if err != nil {
-			return "", err
-		}
-		secrets[h.credentialsName()] = text
-	}
-	var names, texts []string
-	for _, written := range s.hostFile.hosts {
-		names = append(names, string(written.Spec.BMC.CredentialsName))
-	}
-	for _, h := range s.newHosts() {
-		names = append(names, h.credentialsName())
-	}
-	for _, name := range names {
-		if text := secrets[name]; text != "" {
-			texts = append(texts, text)
-			delete(secrets, name) // hosts may share it
-		}
-	}
-	return strings.Join(texts, "---\n"), nil
 }

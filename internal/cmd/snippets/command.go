@@ -144,9 +144,6 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, namespace st
 	if err != nil {
 		return err
 	}
-	if err := s.findWrittenHosts(f.dir); err != nil {
-		return fmt.Errorf("--dir: %w; nothing was written", err)
-	}
 	err = parallel.Do(
 		func() error { return s.findSharedMACs(ctx, c) },
 		func() error { s.askServer(ctx, finder, time.Now().Add(settleTime)); return ctx.Err() },
@@ -154,11 +151,11 @@ func (f *snippetFlags) run(ctx context.Context, cmd *cobra.Command, namespace st
 	if err != nil {
 		return err
 	}
-	s.warn()
 	if f.dir == "" {
+		s.warn()
 		return s.write(cmd.OutOrStdout())
 	}
-	return s.writeDirectory(f.dir, func(change string) { _, _ = fmt.Fprintln(cmd.OutOrStdout(), text.Printable(change)) })
+	return s.updateDirectory(ctx, c, f.dir, func(change string) { _, _ = fmt.Fprintln(cmd.OutOrStdout(), text.Printable(change)) })
 }
 
 // commandLine returns the value of [Options].Command. No flag has a secret as its value.

@@ -1,6 +1,7 @@
 package snippets
 
 import (
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -9,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
@@ -41,11 +44,29 @@ func (s *snippet) files() (files []file, err error) {
 	return files, nil
 }
 
+// updateDirectory warns and writes. It holds the lock from its first read to its last write, or it could drop what another
+// run has added meanwhile.
+func (s *snippet) updateDirectory(ctx context.Context, c client.Reader, dir string, report func(change string)) error {
+	unlock, err := lockDirectory(ctx, dir, s.Warn)
+	if err != nil {
+		return fmt.Errorf("--dir: %w; nothing was written", err)
+	}
+	defer unlock()
+	if err := s.findWrittenHosts(dir); err != nil {
+		return fmt.Errorf("--dir: %w; nothing was written", err)
+	}
+	s.warn()
+	return s.writeDirectory(ctx, c, dir, report)
+}
+
 // writeDirectory writes the snippet as files that only the user can read, and reports each change. It changes nothing if
 // it would have to replace a file that it did not write, or that has been edited since.
-func (s *snippet) writeDirectory(dir string, report func(change string)) error {
+func (s *snippet) writeDirectory(ctx context.Context, c client.Reader, dir string, report func(change string)) error {
+	if err := s.checkSecretsOwner(dir); err != nil {
+		return err
+	}
 	if s.PrintsBareMetalHosts() {
-		return s.addToDirectory(dir, report)
+		return s.addToDirectory(ctx, c, dir, report)
 	}
 	files, err := s.files()
 	if err != nil {
@@ -144,7 +165,7 @@ func writePrivate(path, content string) error {
 	}
 	defer func() { _ = os.Remove(temporary.Name()) }() // it is gone after the rename
 	_, err = temporary.WriteString(content)
-	if err := errors.Join(err, temporary.Close()); err != nil {
+	if err := errors.Join(err, temporary.Sync(), temporary.Close()); err != nil {
 		return err
 	}
 	return os.Rename(temporary.Name(), path)

@@ -2,6 +2,7 @@ package snippets
 
 import (
 	"crypto/x509"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
 )
 
 // complete has every input that a new cluster needs.
@@ -24,7 +26,7 @@ func (d *fixture) writeTo(t *testing.T, dir string, o Options) (warnings string,
 	o.Warn = func(text string) { warnings += text + "\n" }
 	s := d.newSnippet(t, o)
 	require.NoError(t, s.findWrittenHosts(dir))
-	err = s.writeDirectory(dir, func(string) {})
+	err = s.writeDirectory(t.Context(), d.Builder().Build(), dir, func(string) {})
 	return warnings, err
 }
 
@@ -146,4 +148,42 @@ func TestEntriesForAnExistingFileAreNotWritten(t *testing.T) {
 	_, err := d.writeTo(t, dir, Options{Kind: "abi"})
 	require.NoError(t, err)
 	require.Equal(t, []string{"nodes-config.yaml"}, slices.Collect(maps.Keys(readTree(t, dir))))
+}
+
+func TestRunsAtOnceKeepEachOthersHostsAndSecrets(t *testing.T) {
+	const workers = 12
+	dir := filepath.Join(t.TempDir(), "new")
+	var pools []*examplePool // one for each run, because the fake client changes the objects
+	for range workers {
+		p := newExamplePool(t)
+		for len(p.vms) < workers {
+			p.grow(t)
+		}
+		pools = append(pools, p)
+	}
+	var runs errgroup.Group
+	var want []string
+	for i, p := range pools {
+		name := fmt.Sprint("worker-", i)
+		want = append(want, "BareMetalHost/"+name, "Secret/"+name+"-bmc-secret")
+		runs.Go(func() error {
+			_, _, err := p.try(t, "hosted"+poolFlags+" --member "+name+" --dir "+dir)
+			return err
+		})
+	}
+	require.NoError(t, runs.Wait())
+	require.ElementsMatch(t, want, objectsInDirectory(t, dir).names())
+}
+
+// Both have a secrets.yaml.
+func TestPoolAndClusterInstanceDoNotReplaceEachOthersSecrets(t *testing.T) {
+	for first, second := range map[Kind]Kind{"ztp": "hosted", "hosted": "ztp"} {
+		d, dir := production(t), t.TempDir()
+		_, err := d.writeTo(t, dir, complete(first))
+		require.NoError(t, err)
+		before := readTree(t, dir)
+		_, err = d.writeTo(t, dir, complete(second))
+		require.ErrorContains(t, err, "choose another directory")
+		require.Equal(t, before, readTree(t, dir))
+	}
 }

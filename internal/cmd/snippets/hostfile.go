@@ -2,6 +2,7 @@ package snippets
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -11,8 +12,10 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
 )
 
@@ -35,23 +38,37 @@ type writtenHost struct {
 		Labels          hostLabels
 	}
 	Spec bareMetalHostSpec
+
+	// address is the parsed Spec.BMC.Address. It is zero if addressErr is set.
+	address    bmc.Address
+	addressErr error
 }
 
 // findWrittenHosts reads the hosts that dir has already. It fails if they belong to another pool, as after a forgotten
 // flag, or if one of them could be mistaken for a selected VM.
 func (s *snippet) findWrittenHosts(dir string) (err error) {
-	if dir == "" || !s.PrintsBareMetalHosts() {
+	if !s.PrintsBareMetalHosts() {
 		return nil
 	}
 	if s.hostFile, err = readHostFile(filepath.Join(dir, bareMetalHostsPath)); err != nil {
 		return err
+	}
+	byName := map[string]*host{}
+	bySystem := map[string]*host{}
+	for _, h := range s.Hosts {
+		byName[h.Name] = h
+		bySystem[h.Address.SystemID] = h
 	}
 	for i := range s.hostFile.hosts {
 		written := &s.hostFile.hosts[i]
 		if err := s.checkSamePool(written); err != nil {
 			return fmt.Errorf("%s %w, or delete the file if you have never applied it", s.hostFile.path, err)
 		}
-		for _, h := range s.Hosts {
+		mac := strings.ToLower(string(written.Spec.Boot.BootMACAddress))
+		for _, h := range []*host{byName[written.Metadata.Name], bySystem[written.address.SystemID], s.byMAC[mac]} {
+			if h == nil {
+				continue
+			}
 			if err := h.matchWritten(written); err != nil {
 				return fmt.Errorf("%s %w", s.hostFile.path, err)
 			}
@@ -77,16 +94,15 @@ func (s *snippet) checkSamePool(written *writtenHost) error {
 
 // matchWritten sets h.written if that host is the VM's.
 func (h *host) matchWritten(written *writtenHost) error {
-	address, err := bmc.ParseAddress(string(written.Spec.BMC.Address))
 	hasName := written.Metadata.Name == h.Name
-	hasSystem := err == nil && address.SystemID == h.Address.SystemID
+	hasSystem := written.addressErr == nil && written.address.SystemID == h.Address.SystemID
 	switch {
 	case hasName && hasSystem:
 		h.written = written
-	case hasName && err != nil:
-		return fmt.Errorf("has the host %s, but %w", h.Name, err)
+	case hasName && written.addressErr != nil:
+		return fmt.Errorf("has the host %s, but %w", h.Name, written.addressErr)
 	case hasName:
-		return fmt.Errorf("has a host %s for another system, %s; give the VM another name", h.Name, address.SystemID)
+		return fmt.Errorf("has a host %s for another system, %s; give the VM another name", h.Name, written.address.SystemID)
 	case hasSystem:
 		return fmt.Errorf("has the VM %s as the host %q; select only other VMs with --member", h.Name, written.Metadata.Name)
 	case strings.EqualFold(string(written.Spec.Boot.BootMACAddress), h.BootMAC):
@@ -140,6 +156,7 @@ func parseHosts(content []byte) (hosts []writtenHost, err error) {
 		if yaml.Unmarshal(object, &written) != nil { // the error would count the lines of the JSON
 			return nil, fmt.Errorf("a field of the BareMetalHost %q has the wrong type", written.Metadata.Name)
 		}
+		written.address, written.addressErr = bmc.ParseAddress(string(written.Spec.BMC.Address))
 		hosts = append(hosts, written)
 	}
 	return hosts, nil
@@ -175,18 +192,22 @@ func (s *snippet) writtenProblem(h *host) string {
 }
 
 // addToDirectory appends the new hosts to their file, and updates the BMC Secrets. Call [snippet.findWrittenHosts] first.
-func (s *snippet) addToDirectory(dir string, report func(change string)) error {
+func (s *snippet) addToDirectory(ctx context.Context, c client.Reader, dir string, report func(change string)) error {
 	secretsFile := filepath.Join(dir, secretsPath)
 	oldSecrets, err := readGenerated(secretsFile)
 	if err != nil {
-		return refuseDirectory(err, "move it away, and snippets writes it again for the selected VMs")
+		return refuseDirectory(err, "move it away, and snippets writes it again")
 	}
-	secrets, err := s.updateSecrets(oldSecrets)
+	secrets, lacking, err := s.updateSecrets(ctx, c, oldSecrets)
 	if err != nil {
 		return err
 	}
 	if err := s.appendHosts(report); err != nil {
 		return fmt.Errorf("--dir: %w", err)
+	}
+	if len(lacking) > 0 {
+		s.Warn(secretsFile + " is incomplete: it has no Secret for " + text.Join(lacking, ", ", 10) +
+			". Run snippets for those VMs too, or keep the Secrets that their hosts have now")
 	}
 	if secrets == oldSecrets {
 		return nil

@@ -203,3 +203,69 @@ func TestNothingIsAddedToADirectoryThatIsNotThePools(t *testing.T) {
 		})
 	}
 }
+
+// Git has only the hosts, and the command that a warning advises selects one VM.
+func TestFreshCloneGetsTheSecretsOfHostsThatAreNotSelected(t *testing.T) {
+	for name, first := range map[string]string{"workers": "capm3", "members and workers": "capm3 prod"} {
+		t.Run(name, func(t *testing.T) {
+			p, dir, _ := writtenPool(t, first)
+			before := objectsInDirectory(t, dir)
+			require.NoError(t, os.Remove(filepath.Join(dir, secretsPath)))
+			p.grow(t)
+			_, warnings := p.run(t, "capm3"+poolFlags+" --member worker-3 --dir "+dir)
+			before.requireAdded(t, objectsInDirectory(t, dir), "worker-3")
+			require.NotContains(t, warnings, "incomplete")
+		})
+	}
+}
+
+func TestHostWhoseLoginCannotBeReadIsNamedUntilItHasASecret(t *testing.T) {
+	editHosts := func(from, to string) func(*testing.T, *examplePool, string) {
+		return func(t *testing.T, _ *examplePool, dir string) {
+			t.Helper()
+			editFile(t, dir, bareMetalHostsPath, func(text string) string { return strings.Replace(text, from, to, 1) })
+		}
+	}
+	for name, c := range map[string]struct {
+		change func(t *testing.T, p *examplePool, dir string)
+		want   string
+	}{
+		"deleted VM":        {func(_ *testing.T, p *examplePool, _ string) { p.vms["worker-0"].Name = "other" }, `"worker-0" not found`},
+		"shared login":      {func(_ *testing.T, p *examplePool, _ string) { p.vms["worker-0"].Annotations = nil }, "no login of its own"},
+		"unlabelled Secret": {func(_ *testing.T, p *examplePool, _ string) { p.logins["worker-0"].Labels = nil }, "has no label"},
+		"another namespace": {editHosts("default.worker-0", "east.worker-0"), "another namespace or server"},
+		"another server":    {editHosts("bmc.example.com", "other.example.com"), "another namespace or server"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, dir, line := writtenPool(t, "capm3")
+			require.NoError(t, os.Remove(filepath.Join(dir, secretsPath)))
+			c.change(t, p, dir)
+			for range 2 {
+				_, warnings := p.run(t, line+" --member worker-2")
+				require.Regexp(t, `secrets.yaml is incomplete: it has no Secret for worker-0 \(.*`+c.want, warnings)
+				require.Equal(t, []string{"Secret/worker-1-bmc-secret", "Secret/worker-2-bmc-secret"}, objectsIn(t, readTree(t, dir)[secretsPath]).names())
+			}
+		})
+	}
+}
+
+func TestHostWithASecretOfTheUsersOwnLacksNothing(t *testing.T) {
+	p, dir, line := writtenPool(t, "capm3")
+	editFile(t, dir, bareMetalHostsPath, func(text string) string { return strings.Replace(text, "worker-0-bmc-secret", "sealed", 1) })
+	_, warnings := p.run(t, line+" --member worker-2")
+	require.NotContains(t, warnings, "incomplete")
+	require.Equal(t, []string{"Secret/worker-1-bmc-secret", "Secret/worker-2-bmc-secret"}, objectsIn(t, readTree(t, dir)[secretsPath]).names())
+}
+
+// Allocations stand for CPU time, which depends on the machine.
+func TestTenTimesTheWrittenHostsCostTenTimesAsMuch(t *testing.T) {
+	cost := func(workers int) float64 {
+		p, dir := newExamplePool(t), t.TempDir()
+		for len(p.vms) < workers {
+			p.grow(t)
+		}
+		line := "hosted" + poolFlags + " --dir " + dir
+		return testing.AllocsPerRun(1, func() { p.run(t, line) }) // it counts only the second of two runs
+	}
+	require.Less(t, cost(250)/cost(25), 10.5)
+}

@@ -50,6 +50,8 @@ type snippet struct {
 	// Hosts lists the members, then the workers.
 	Hosts []*host
 
+	// byMAC has Hosts by their BootMAC.
+	byMAC map[string]*host
 	// hostFile is what --dir has from earlier runs.
 	hostFile hostFile
 	// sharedMACs is the result of [vmpolicy.SharedMACs].
@@ -61,7 +63,7 @@ type snippet struct {
 // newSnippet fails if the YAML would be wrong or unsafe.
 func (p *ControlPlane) newSnippet(o Options) (s *snippet, err error) {
 	name, base, _ := strings.Cut(cmp.Or(p.Spec.Cluster.Domain, p.Name), ".")
-	s = &snippet{ControlPlane: p, Options: o, ClusterName: name, BaseDomain: base}
+	s = &snippet{ControlPlane: p, Options: o, ClusterName: name, BaseDomain: base, byMAC: map[string]*host{}}
 	if s.For("abi", "ipi") {
 		s.TargetNamespace = cmp.Or(s.TargetNamespace, machineAPINamespace)
 	}
@@ -110,15 +112,16 @@ func (s *snippet) addHost(m *machine) error {
 	if err != nil {
 		return err
 	}
-	switch twin := slices.IndexFunc(s.Hosts, func(other *host) bool { return other.BootMAC == h.BootMAC }); {
-	case twin >= 0:
-		return fmt.Errorf("its MAC address %s is also that of %s", h.BootMAC, s.Hosts[twin].Name)
+	switch twin := s.byMAC[h.BootMAC]; {
+	case twin != nil:
+		return fmt.Errorf("its MAC address %s is also that of %s", h.BootMAC, twin.Name)
 	case s.HasBMC() && h.BMCAddress == "":
 		return errors.New("its BMC address is unknown; use --bmc-url")
 	}
 	h.Used = h.Used && !s.Reinstall
 	h.Static, err = s.staticConfigOf(h)
 	s.Hosts = append(s.Hosts, h)
+	s.byMAC[h.BootMAC] = h
 	return err
 }
 
