@@ -320,7 +320,7 @@ test-limits: build ## check the limits that do not depend on timing: the program
 .PHONY: bench
 bench: test-limits ## run test-limits, and measure CPU time and resident memory against their limits
 	$(TEST) -v -run '^TestSteadyTargetCausesFewWrites' ./controlplane/target
-	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp ./vmpolicy
 
 .PHONY: bench-fence
 bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)

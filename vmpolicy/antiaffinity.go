@@ -116,7 +116,12 @@ func isStrict(c corev1.TopologySpreadConstraint, n int) bool {
 
 // allNodesHave is also true if no nodes are known. A topology key never separates pods on nodes that lack it.
 func (a *audit) allNodesHave(topologyKey string) bool {
-	return !slices.ContainsFunc(a.nodes, func(n *corev1.Node) bool { _, has := n.Labels[topologyKey]; return !has })
+	result, isKnown := a.topologyKeys[topologyKey]
+	if !isKnown {
+		result = !slices.ContainsFunc(a.nodes, func(n *corev1.Node) bool { _, has := n.Labels[topologyKey]; return !has })
+		a.topologyKeys[topologyKey] = result
+	}
+	return result
 }
 
 func requiredTerms(spec *kubevirtv1.VirtualMachineInstanceSpec) []corev1.PodAffinityTerm {

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -50,12 +51,27 @@ type audit struct {
 	nodes   []*corev1.Node
 	macs    macIndex
 	disks   diskIndex
+	// planes has the inventory's Planes by namespace and name.
+	planes map[types.NamespacedName]*v1alpha1.VirtualizedControlPlane
+	// topologyKeys remembers the results of allNodesHave.
+	topologyKeys map[string]bool
+}
+
+func indexPlanes(planes []v1alpha1.VirtualizedControlPlane) map[types.NamespacedName]*v1alpha1.VirtualizedControlPlane {
+	index := map[types.NamespacedName]*v1alpha1.VirtualizedControlPlane{}
+	for i := range planes {
+		index[types.NamespacedName{Namespace: planes[i].Namespace, Name: planes[i].Name}] = &planes[i]
+	}
+	return index
 }
 
 // Audit applies all but the advisory rules to every control plane in the inventory. Findings are grouped by control plane, with those
 // about individual members last.
 func Audit(inventory *Inventory, options Options) Report {
-	a := &audit{Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory)}
+	a := &audit{
+		Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory),
+		planes: indexPlanes(inventory.Planes), topologyKeys: map[string]bool{},
+	}
 	planes := controlPlanesOf(inventory, options)
 	report := Report{ControlPlanes: len(planes), Findings: []Finding{}}
 	for _, p := range planes {
@@ -71,12 +87,9 @@ func Audit(inventory *Inventory, options Options) Report {
 
 // accepts reports whether the rule is accepted for all control planes, or by the VirtualizedControlPlane of p.
 func (a *audit) accepts(p *controlPlane, rule Rule) bool {
-	for i := range a.Planes {
-		plane := &a.Planes[i]
-		isItsOwn := plane.Namespace == p.namespace && plane.Name == p.members[0].cluster()
-		if isItsOwn && IsAccepted(plane, rule) {
-			return true
-		}
+	own := a.planes[types.NamespacedName{Namespace: p.namespace, Name: p.members[0].cluster()}]
+	if own != nil && IsAccepted(own, rule) {
+		return true
 	}
 	return slices.Contains(a.options.Accepted, rule)
 }
@@ -85,7 +98,7 @@ func (a *audit) checkPlane(p *controlPlane) []Finding {
 	if len(p.members) > MaxMembers {
 		return []Finding{p.tooManyMembers().finding(KindControlPlane, p.namespace, p.name)}
 	}
-	findings := a.checkPDBs(p)
+	findings := p.checkPDBs()
 	for _, rule := range []func(*controlPlane) []problem{(*controlPlane).checkOddCount, (*controlPlane).checkSharedNodes, a.checkSharedDiskNodes, a.checkLiveMigration} {
 		for _, problem := range rule(p) {
 			findings = append(findings, problem.finding(KindControlPlane, p.namespace, p.name))
@@ -101,7 +114,7 @@ func (a *audit) checkPlane(p *controlPlane) []Finding {
 
 func (a *audit) checkMember(p *controlPlane, m *member) []problem {
 	problems := m.checkRunStrategy()
-	problems = append(problems, a.checkLabels(p, m)...)
+	problems = append(problems, p.checkLabels(m)...)
 	problems = append(problems, a.checkSpecs(p, m)...)
 	problems = append(problems, a.checkFirmware(m)...)
 	problems = append(problems, a.checkMACs(m)...)

@@ -22,8 +22,8 @@ type controlPlane struct {
 	// name is the ClusterLabel value, or else the namespace.
 	name    string
 	members []*member
-	// nonMembers are the other VMs in the namespace.
-	nonMembers []*member
+	// neighbours has all VMs in the namespace, including the members.
+	neighbours *namespaceIndex
 }
 
 type member struct {
@@ -31,33 +31,28 @@ type member struct {
 	template *kubevirtv1.VirtualMachineInstanceTemplateSpec
 	// vmi is nil unless starting or running.
 	vmi *kubevirtv1.VirtualMachineInstance
+	// budgets are the PDBs that select its next pod, or would with the VM's own labels, in the order of the inventory.
+	budgets []*budget
 }
 
 func controlPlanesOf(inventory *Inventory, options Options) []*controlPlane {
 	type key struct{ namespace, cluster string }
 	planes := map[key]*controlPlane{}
 	all := membersOf(inventory)
+	namespaces := indexNamespaces(all, inventory.Budgets)
 	for _, m := range selectMembers(all, options.Selector) {
 		if options.SkipWorkers && m.isWorker() {
 			continue
 		}
 		k := key{m.vm.Namespace, m.cluster()}
 		if planes[k] == nil {
-			planes[k] = &controlPlane{namespace: k.namespace, name: cmp.Or(k.cluster, k.namespace)}
+			planes[k] = &controlPlane{namespace: k.namespace, name: cmp.Or(k.cluster, k.namespace), neighbours: namespaces[k.namespace]}
 		}
 		planes[k].members = append(planes[k].members, m)
 	}
-	sorted := slices.SortedFunc(maps.Values(planes), func(a, b *controlPlane) int {
+	return slices.SortedFunc(maps.Values(planes), func(a, b *controlPlane) int {
 		return cmp.Or(cmp.Compare(a.namespace, b.namespace), cmp.Compare(a.name, b.name))
 	})
-	for _, p := range sorted {
-		for _, m := range all {
-			if m.vm.Namespace == p.namespace && !slices.Contains(p.members, m) {
-				p.nonMembers = append(p.nonMembers, m)
-			}
-		}
-	}
-	return sorted
 }
 
 func selectMembers(all []*member, selector labels.Selector) []*member {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -51,10 +51,11 @@ func pinnedNode(volume *corev1.PersistentVolume, nodes []*corev1.Node) string {
 	if affinity == nil || affinity.Required == nil || len(nodes) < 2 {
 		return ""
 	}
+	selector := nodeaffinity.NewLazyErrorNodeSelector(affinity.Required)
 	var matching []string
 	for _, node := range nodes {
 		// As in the scheduler, a term that is empty or invalid matches no node, and the other terms still count.
-		if matches, _ := scheduling.MatchNodeSelectorTerms(node, affinity.Required); matches {
+		if matches, _ := selector.Match(node); matches {
 			matching = append(matching, node.Name)
 		}
 	}

@@ -25,12 +25,14 @@ func BudgetSpec(n int, labels map[string]string) policyv1.PodDisruptionBudgetSpe
 
 // pdb is a PDB and its coverage of one control plane.
 type pdb struct {
-	*policyv1.PodDisruptionBudget
-	covered, uncovered, nonMembers []*member
+	*budget
+	covered, uncovered []*member
+	// nonMembers is the number of other VMs that it selects.
+	nonMembers int
 }
 
-func (a *audit) checkPDBs(p *controlPlane) (findings []Finding) {
-	all := a.findPDBs(p)
+func (p *controlPlane) checkPDBs() (findings []Finding) {
+	all := p.findPDBs()
 	if len(all) == 0 {
 		return []Finding{p.missingPDB().finding(KindControlPlane, p.namespace, p.name)}
 	}
@@ -48,30 +50,37 @@ func (a *audit) checkPDBs(p *controlPlane) (findings []Finding) {
 
 // findPDBs returns the PDBs that select a member's pod, or would if its VM labels were on the template. checkLabels
 // reports that mistake.
-func (a *audit) findPDBs(p *controlPlane) (all []pdb) {
-	for i := range a.Budgets {
-		b := pdb{PodDisruptionBudget: &a.Budgets[i]}
-		if b.Namespace != p.namespace {
-			continue
-		}
-		for _, m := range p.members {
-			if selects(b.Spec.Selector, m.nextLabels()) || selects(b.Spec.Selector, m.intendedLabels()) {
-				b.covered = append(b.covered, m)
-			} else {
-				b.uncovered = append(b.uncovered, m)
+func (p *controlPlane) findPDBs() (all []pdb) {
+	seen := map[*budget]bool{}
+	for _, m := range p.members {
+		for _, b := range m.budgets {
+			if seen[b] {
+				continue
 			}
-		}
-		for _, m := range p.nonMembers {
-			if selects(b.Spec.Selector, m.nextLabels()) {
-				b.nonMembers = append(b.nonMembers, m)
+			seen[b] = true
+			if found := p.coverageBy(b); len(found.covered) > 0 {
+				all = append(all, found)
 			}
-		}
-		if len(b.covered) > 0 {
-			all = append(all, b)
 		}
 	}
 	slices.SortFunc(all, func(a, b pdb) int { return strings.Compare(a.Name, b.Name) })
 	return all
+}
+
+func (p *controlPlane) coverageBy(b *budget) pdb {
+	found := pdb{budget: b, nonMembers: len(b.selected)}
+	for _, m := range p.members {
+		switch {
+		case selects(b.Spec.Selector, m.nextLabels()):
+			found.covered = append(found.covered, m)
+			found.nonMembers--
+		case selects(b.Spec.Selector, m.intendedLabels()):
+			found.covered = append(found.covered, m)
+		default:
+			found.uncovered = append(found.uncovered, m)
+		}
+	}
+	return found
 }
 
 func (p *controlPlane) missingPDB() problem {
@@ -86,8 +95,8 @@ func (b pdb) isOpened() bool {
 }
 
 // checkOpenedPDB is advisory. A single member's PDB stays open for good, and the controller restores any other.
-func (a *audit) checkOpenedPDB(p *controlPlane) []problem {
-	if len(p.members) == 1 || !slices.ContainsFunc(a.findPDBs(p), pdb.isOpened) {
+func (p *controlPlane) checkOpenedPDB() []problem {
+	if len(p.members) == 1 || !slices.ContainsFunc(p.findPDBs(), pdb.isOpened) {
 		return nil
 	}
 	return []problem{{RuleDisruptionBudget, "Its PodDisruptionBudget has minAvailable 0: only the eviction guard protects quorum.",
@@ -109,7 +118,7 @@ func (b pdb) checkLimits(p *controlPlane) (problems []problem) {
 		report("It has no spec.minAvailable, so it protects nothing.")
 	case minAvailable.Type == intstr.String:
 		report("A percentage in spec.minAvailable " + unsupported)
-	case len(b.uncovered) > 0 || len(b.nonMembers) > 0: // the selector must be fixed first
+	case len(b.uncovered) > 0 || b.nonMembers > 0: // the selector must be fixed first
 	case minAvailable.IntValue() > want && isManaged(b): // the controller raises its PDB while the guard refuses evictions
 	case minAvailable.IntValue() > want:
 		report(fmt.Sprintf("spec.minAvailable is %d of %d members: none can be evicted, so drains never finish.", minAvailable.IntValue(), len(p.members)))
@@ -133,17 +142,26 @@ func (b pdb) checkSelector(p *controlPlane) (problems []problem) {
 	if len(b.uncovered) > 0 {
 		report(fmt.Sprintf("It selects %s but not %s, so members of both groups can be evicted at once.", joinNames(names(b.covered)), joinNames(names(b.uncovered))), fix)
 	}
-	labelled := slices.ContainsFunc(b.nonMembers, func(m *member) bool { return selects(selector, m.nextLabels()) })
+	labelled := slices.ContainsFunc(p.neighbours.candidates(selector), func(m *member) bool {
+		next := m.nextLabels()
+		return !slices.Contains(p.members, m) && selects(selector, next) && selects(b.Spec.Selector, next)
+	})
 	switch {
 	case labelled:
-		report(fmt.Sprintf("It also selects %s through the members' label.", joinNames(names(b.nonMembers))),
+		report(fmt.Sprintf("It also selects %s through the members' label.", b.nonMemberNames(p)),
 			fmt.Sprintf("remove the label %s from those VMs and their templates", metav1.FormatLabelSelector(selector)))
-	case len(b.nonMembers) > 0:
-		report(fmt.Sprintf("It also selects %s and counts non-members as available.", joinNames(names(b.nonMembers))), fix)
+	case b.nonMembers > 0:
+		report(fmt.Sprintf("It also selects %s and counts non-members as available.", b.nonMemberNames(p)), fix)
 	case len(b.Spec.Selector.MatchLabels)+len(b.Spec.Selector.MatchExpressions) == 0:
 		report("It selects all pods in the namespace and counts them as members.", fix)
 	}
 	return problems
+}
+
+func (b pdb) nonMemberNames(p *controlPlane) string {
+	first := b.selected[:min(len(b.selected), maxNames+len(p.members))]
+	first = slices.DeleteFunc(slices.Clone(first), func(m *member) bool { return slices.Contains(p.members, m) })
+	return joinFirstNames(names(first), b.nonMembers)
 }
 
 func (b pdb) checkOverlap(other pdb) []problem {

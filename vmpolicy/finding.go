@@ -3,6 +3,7 @@ package vmpolicy
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -104,6 +105,18 @@ func joinNames[T ~string](names []T) string {
 		return strings.Join(texts, "")
 	}
 	return strings.Join(texts[:len(texts)-1], ", ") + " and " + texts[len(texts)-1]
+}
+
+// maxNames limits the VMs outside a control plane that a finding names. One mistake can involve all VMs, and each control
+// plane has a finding about it.
+const maxNames = 10
+
+// joinFirstNames is like [joinNames] for the beginning of a list of total names.
+func joinFirstNames(first []string, total int) string {
+	if total <= maxNames {
+		return joinNames(first)
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(first[:maxNames], ", "), total-maxNames)
 }
 
 // IsAccepted reports whether the control plane's owner has accepted the findings of a rule.

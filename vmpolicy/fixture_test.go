@@ -19,7 +19,7 @@ import (
 )
 
 // fixture loads testdata files. An object with an @ is repeated with 0, 1 and 2 substituted.
-func fixture(t *testing.T, files ...string) *vmpolicy.Inventory {
+func fixture(t testing.TB, files ...string) *vmpolicy.Inventory {
 	t.Helper()
 	inventory := &vmpolicy.Inventory{}
 	for _, file := range files {
@@ -38,7 +38,7 @@ func fixture(t *testing.T, files ...string) *vmpolicy.Inventory {
 	return inventory
 }
 
-func add(t *testing.T, inventory *vmpolicy.Inventory, document []byte) {
+func add(t testing.TB, inventory *vmpolicy.Inventory, document []byte) {
 	t.Helper()
 	var kind metav1.TypeMeta
 	require.NoError(t, yaml.Unmarshal(document, &kind))
@@ -60,14 +60,14 @@ func add(t *testing.T, inventory *vmpolicy.Inventory, document []byte) {
 	}
 }
 
-func read[T any](t *testing.T, document []byte) (object T) {
+func read[T any](t testing.TB, document []byte) (object T) {
 	t.Helper()
 	require.NoError(t, yaml.UnmarshalStrict(document, &object))
 	return object
 }
 
 // compliantInventory returns a control plane with no findings, each member running on its own node.
-func compliantInventory(t *testing.T) *vmpolicy.Inventory {
+func compliantInventory(t testing.TB) *vmpolicy.Inventory {
 	t.Helper()
 	inventory := fixture(t, "correct.yaml", "cluster.yaml")
 	for i := range inventory.Machines {
@@ -76,7 +76,7 @@ func compliantInventory(t *testing.T) *vmpolicy.Inventory {
 	return inventory
 }
 
-func newVMI(t *testing.T, vm *kubevirtv1.VirtualMachine, node string) kubevirtv1.VirtualMachineInstance {
+func newVMI(t testing.TB, vm *kubevirtv1.VirtualMachine, node string) kubevirtv1.VirtualMachineInstance {
 	t.Helper()
 	var vmi kubevirtv1.VirtualMachineInstance
 	text, err := json.Marshal(vm.Spec.Template)

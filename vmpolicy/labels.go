@@ -49,11 +49,9 @@ type podSelector struct {
 }
 
 // podSelectors returns the selectors that may be meant for the member's pod.
-func (a *audit) podSelectors(p *controlPlane, m *member) (all []podSelector) {
-	for i := range a.Budgets {
-		if b := &a.Budgets[i]; b.Namespace == p.namespace {
-			all = append(all, podSelector{"PodDisruptionBudget " + b.Name, b.Spec.Selector})
-		}
+func (p *controlPlane) podSelectors(m *member) (all []podSelector) {
+	for _, b := range m.budgets {
+		all = append(all, podSelector{"PodDisruptionBudget " + b.Name, b.Spec.Selector})
 	}
 	for _, o := range p.others(m) {
 		for _, term := range requiredTerms(&o.template.Spec) {
@@ -70,8 +68,8 @@ func (a *audit) podSelectors(p *controlPlane, m *member) (all []podSelector) {
 }
 
 // checkLabels finds labels that are only on the VM, or were added to the template after the VMI started.
-func (a *audit) checkLabels(p *controlPlane, m *member) []problem {
-	for _, s := range a.podSelectors(p, m) {
+func (p *controlPlane) checkLabels(m *member) []problem {
+	for _, s := range p.podSelectors(m) {
 		labelled := launcherLabels(m.vm.Name, m.vm.Labels)
 		next := m.nextLabels()
 		switch {

@@ -61,7 +61,7 @@ func (a *audit) checkMACs(m *member) (problems []problem) {
 		mac := canonicalMAC(nic.MacAddress)
 		if users := a.macs[mac]; len(users) > 1 && nic.Masquerade == nil {
 			problems = append(problems, problem{RuleMACAddress,
-				fmt.Sprintf("Interface %s has MAC address %s, which %d interfaces share: %s.", nic.Name, mac, len(users), joinNames(users)),
+				fmt.Sprintf("Interface %s has MAC address %s, which %d interfaces share: %s.", nic.Name, mac, len(users), joinFirstNames(users, len(users))),
 				"set " + path + " to a unique address"})
 		}
 	}

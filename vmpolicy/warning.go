@@ -13,12 +13,12 @@ import (
 // Warnings applies the advisory rules, which [Audit] leaves out: a control plane that breaks them works, but is less
 // well protected. It returns at most one finding per rule and control plane.
 func Warnings(inventory *Inventory, options Options) (warnings []Finding) {
-	a := &audit{Inventory: inventory, options: options}
+	a := &audit{Inventory: inventory, options: options, planes: indexPlanes(inventory.Planes)}
 	for _, p := range controlPlanesOf(inventory, options) {
 		if len(p.members) > MaxMembers {
 			continue
 		}
-		for _, problem := range slices.Concat(a.checkOpenedPDB(p), p.checkEtcdHealth(), p.checkPriority(), p.checkCPURequests(), p.checkDescheduler()) {
+		for _, problem := range slices.Concat(p.checkOpenedPDB(), p.checkEtcdHealth(), p.checkPriority(), p.checkCPURequests(), p.checkDescheduler()) {
 			if !a.accepts(p, problem.rule) {
 				warnings = append(warnings, problem.finding(KindControlPlane, p.namespace, p.name))
 			}
