@@ -123,12 +123,16 @@ func (f Fleet) seed(v *virt.Virt, s schemas) error {
 	return vms.Wait()
 }
 
-// rank sorts VMs after their dependencies.
+// rank sorts objects after their dependencies.
 func (m fleetObject) rank() int {
-	if m.typ == resource.VirtualMachines {
+	switch m.typ {
+	case resource.Namespaces, resource.StorageClasses:
+		return 0
+	case resource.VirtualMachines:
+		return 2
+	default:
 		return 1
 	}
-	return 0
 }
 
 type fleetObject struct {
@@ -179,6 +183,10 @@ func parseFleetObject(s schemas, kind metav1.TypeMeta, b []byte) (fleetObject, e
 	if d.Meta.Namespace != "" && len(validation.IsDNS1123Label(d.Meta.Namespace)) > 0 {
 		return fleetObject{}, errors.New("metadata.namespace must be up to 63 lowercase letters, digits and hyphens")
 	}
+	if err := mergeStringData(t, d); err != nil {
+		return fleetObject{}, err
+	}
+	setSecretType(t, d)
 	unknown, err := s.prune(t, d)
 	if err != nil {
 		return fleetObject{}, err

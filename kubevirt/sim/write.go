@@ -102,10 +102,13 @@ func setDefaults(t *resource.Type, d *store.Draft) {
 		d.Fields["status"] = json.RawMessage(`{"phase":"Active"}`)
 	case resource.Pods, resource.PersistentVolumeClaims:
 		d.Fields["status"] = json.RawMessage(`{"phase":"Pending"}`)
-	case resource.Secrets:
-		if _, ok := d.Fields["type"]; !ok {
-			d.Fields["type"] = json.RawMessage(`"Opaque"`)
-		}
+	}
+	setSecretType(t, d)
+}
+
+func setSecretType(t *resource.Type, d *store.Draft) {
+	if _, ok := d.Fields["type"]; t == resource.Secrets && !ok {
+		d.Fields["type"] = json.RawMessage(`"Opaque"`)
 	}
 }
 

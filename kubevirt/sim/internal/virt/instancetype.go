@@ -1,11 +1,15 @@
 package virt
 
 import (
+	"cmp"
+
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	instancetypev1beta1 "kubevirt.io/api/instancetype/v1beta1"
 )
 
 func (v *Virt) expandTemplate(vm *vmObject, s *kubevirtv1.VirtualMachineInstanceSpec) error {
+	addDefaultDevices(s) // first, because the preference applies to them too
 	if err := v.expandInstanceType(vm, s); err != nil {
 		return err
 	}
@@ -58,32 +62,37 @@ func applyPreference(p *instancetypev1beta1.VirtualMachinePreferenceSpec, s *kub
 	if p.Machine != nil && d.Machine == nil && p.Machine.PreferredMachineType != "" {
 		d.Machine = &kubevirtv1.Machine{Type: p.Machine.PreferredMachineType}
 	}
-	if p.Firmware != nil && p.Firmware.PreferredEfi != nil {
-		preferEFI(p.Firmware.PreferredEfi, d)
+	if p.Firmware != nil {
+		preferFirmware(p.Firmware, d)
 	}
 	if p.Devices != nil {
 		preferDevices(p.Devices, &d.Devices)
 	}
 }
 
-func preferEFI(efi *kubevirtv1.EFI, d *kubevirtv1.DomainSpec) {
-	if d.Firmware == nil {
-		d.Firmware = &kubevirtv1.Firmware{}
+func preferFirmware(p *instancetypev1beta1.FirmwarePreferences, d *kubevirtv1.DomainSpec) {
+	b := ensureBootloader(d)
+	if b.BIOS == nil && b.EFI == nil {
+		switch {
+		case ptr.Deref(p.PreferredUseBios, false):
+			b.BIOS = &kubevirtv1.BIOS{}
+		case p.PreferredEfi != nil:
+			b.EFI = p.PreferredEfi.DeepCopy()
+			return
+		case ptr.Deref(p.DeprecatedPreferredUseEfi, false):
+			b.EFI = &kubevirtv1.EFI{}
+		}
 	}
-	if d.Firmware.Bootloader == nil {
-		d.Firmware.Bootloader = &kubevirtv1.Bootloader{EFI: efi.DeepCopy()}
+	if b.BIOS != nil {
+		b.BIOS.UseSerial = cmp.Or(b.BIOS.UseSerial, p.PreferredUseBiosSerial)
+	}
+	if b.EFI != nil {
+		b.EFI.SecureBoot = cmp.Or(b.EFI.SecureBoot, p.DeprecatedPreferredUseSecureBoot)
 	}
 }
 
 func preferDevices(p *instancetypev1beta1.DevicePreferences, d *kubevirtv1.Devices) {
-	for i := range d.Disks {
-		switch disk := &d.Disks[i]; {
-		case disk.CDRom != nil && disk.CDRom.Bus == "":
-			disk.CDRom.Bus = p.PreferredCdromBus
-		case disk.Disk != nil && disk.Disk.Bus == "":
-			disk.Disk.Bus = p.PreferredDiskBus
-		}
-	}
+	setDefaultBuses(d.Disks, buses{disk: p.PreferredDiskBus, cdrom: p.PreferredCdromBus, lun: p.PreferredLunBus})
 	for i := range d.Interfaces {
 		if d.Interfaces[i].Model == "" {
 			d.Interfaces[i].Model = p.PreferredInterfaceModel

@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
@@ -24,19 +25,19 @@ const seededUptime = time.Hour
 func (v *Virt) FinishSeeding() { v.seedRevision = v.Store.Revision() }
 
 // Seed stores an object in its steady state: imports are complete, and VMs that should run are running. Call Seed, then
-// FinishSeeding, then Run. Seed volumes before the VMs that use them. VMs may be seeded concurrently.
+// FinishSeeding, then Run. Seed an object after those that it needs. VMs may be seeded concurrently.
 func (v *Virt) Seed(t *resource.Type, d *store.Draft) error {
 	if err := guest.Check(d.Meta.Annotations); err != nil {
 		return err
 	}
 	if !t.ClusterScoped {
-		if err := v.seedNamespace(d.Meta.Namespace); err != nil {
+		if err := v.seedNamespace(metav1.ObjectMeta{Name: d.Meta.Namespace}); err != nil {
 			return err
 		}
 	}
 	switch t {
 	case resource.Namespaces:
-		return v.seedNamespace(d.Meta.Name)
+		return v.seedNamespace(metav1.ObjectMeta{Name: d.Meta.Name, Labels: d.Meta.Labels, Annotations: d.Meta.Annotations})
 	case resource.VirtualMachines:
 		return v.seedVM(d)
 	case resource.DataVolumes:
@@ -45,16 +46,36 @@ func (v *Virt) Seed(t *resource.Type, d *store.Draft) error {
 	if err := v.AdmitCreate(t, d); err != nil {
 		return err
 	}
-	_, err := v.Store.Create(t, d, store.Options{})
-	return err
+	o, err := v.Store.Create(t, d, store.Options{})
+	if err != nil || t != resource.PersistentVolumeClaims {
+		return err
+	}
+	return v.provisionSeeded(store.Key{Namespace: o.Meta.Namespace, Name: o.Meta.Name})
 }
 
-func (v *Virt) seedNamespace(name string) error {
-	if _, err := v.Store.Get(resource.Namespaces, store.Key{Name: name}); err == nil {
+// provisionSeeded treats a PVC as a new one, unless the fleet specifies its status.
+func (v *Virt) provisionSeeded(key store.Key) error {
+	pvc, _, err := load[corev1.PersistentVolumeClaim](v.Store, resource.PersistentVolumeClaims, key)
+	if err != nil || pvc.Status.Phase != "" {
+		return err
+	}
+	_, err = update(v.Store, resource.PersistentVolumeClaims, key, status, func(pvc *corev1.PersistentVolumeClaim) error {
+		pvc.Status.Phase = corev1.ClaimPending
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return v.reconcilePVC(key)
+}
+
+// seedNamespace leaves a namespace that exists as it is.
+func (v *Virt) seedNamespace(metadata metav1.ObjectMeta) error {
+	if _, err := v.Store.Get(resource.Namespaces, store.Key{Name: metadata.Name}); err == nil {
 		return nil
 	}
-	ns := &corev1.Namespace{Status: corev1.NamespaceStatus{Phase: corev1.NamespaceActive}}
-	ns.Name, ns.Finalizers = name, []string{namespaceFinalizer}
+	ns := &corev1.Namespace{ObjectMeta: metadata, Status: corev1.NamespaceStatus{Phase: corev1.NamespaceActive}}
+	ns.Finalizers = []string{namespaceFinalizer}
 	if err := create(v.Store, resource.Namespaces, ns); err != nil && !apierrors.IsAlreadyExists(err) {
 		return err
 	}
@@ -102,7 +123,7 @@ func (v *Virt) seedVM(d *store.Draft) error {
 
 // SeedVM is Seed for a VM that needs no decoding.
 func (v *Virt) SeedVM(vm *vmObject) error {
-	if err := v.seedNamespace(vm.Namespace); err != nil {
+	if err := v.seedNamespace(metav1.ObjectMeta{Name: vm.Namespace}); err != nil {
 		return err
 	}
 	if vm.Spec.Template != nil {

@@ -50,6 +50,7 @@ func (v *Virt) newVMI(vm *vmObject) (*vmiObject, error) {
 		Spec: *template,
 	}
 	setVMIDefaults(&vmi.Spec)
+	setArchitectureDefaults(&vmi.Spec)
 	if cpu := vmi.Spec.Domain.CPU; cpu.Model == "" {
 		cpu.Model = kubevirtv1.DefaultCPUModel
 	}
@@ -94,10 +95,6 @@ func setVMIDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 	if d.Firmware.UUID == "" {
 		d.Firmware.UUID = uuid.NewUUID()
-	}
-	if len(d.Devices.Interfaces) == 0 && len(s.Networks) == 0 && (d.Devices.AutoattachPodInterface == nil || *d.Devices.AutoattachPodInterface) {
-		d.Devices.Interfaces = []kubevirtv1.Interface{*kubevirtv1.DefaultMasqueradeNetworkInterface()}
-		s.Networks = []kubevirtv1.Network{*kubevirtv1.DefaultPodNetwork()}
 	}
 	if s.EvictionStrategy == nil {
 		none := kubevirtv1.EvictionStrategyNone
