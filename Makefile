@@ -132,8 +132,10 @@ test-alerts: ## test the alerting rules and the dashboard's queries with promtoo
 	promtool=$$(test/monitoring/promtool.sh) && PROMTOOL=$$promtool $(TEST) test/monitoring/rules_test.go test/monitoring/dashboard_test.go
 
 .PHONY: test-clients
-test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool, pyghmi, gofish and bmclib (downloads them; needs Debian 12)
-	root=$$(test/clients/install.sh) && CLIENTS_ROOT=$$root $(TEST) -parallel 10 ./test/clients
+test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool, pyghmi, gofish and bmclib (downloads them; needs Debian 12 and micromamba)
+	root=$$(test/clients/install.sh) && ansible=$$(test/clients/install-ansible.sh) && export CLIENTS_ROOT=$$root && \
+		$(TEST) -parallel 10 ./test/clients && \
+		ANSIBLE_ROOT=$$ansible $(TEST) -parallel 10 -run ^TestAnsible ./test/clients
 
 .PHONY: fuzz
 fuzz: ## run each fuzz target below FUZZDIRS for FUZZTIME

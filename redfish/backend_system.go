@@ -35,6 +35,9 @@ type System struct {
 	VirtualCD    VirtualCD
 	Tasks        []Task
 	KubeVirt     oem.System
+
+	// StaysOffAfterPowerLoss is true if nothing starts a running VM again after its node has failed.
+	StaysOffAfterPowerLoss bool
 }
 
 // PowerState is Resource.PowerState.

@@ -25,6 +25,7 @@ type computerSystem struct {
 	HostName         *string                `json:"HostName"`
 	BiosVersion      *string                `json:"BiosVersion"`
 	PowerState       PowerState             `json:"PowerState"`
+	RestorePolicy    string                 `json:"PowerRestorePolicy"`
 	LastResetTime    *string                `json:"LastResetTime,omitempty"`
 	Status           statusBody             `json:"Status"`
 	Boot             bootBody               `json:"Boot"`
@@ -120,7 +121,7 @@ func computerSystemResource(s *Service, m *System, _ map[string]string) (resourc
 		UUID: optional(m.UUID), Manufacturer: optional(m.Manufacturer), Model: optional(m.Model), SKU: optional(m.SKU),
 		SerialNumber: optional(m.SerialNumber), identification: newIdentification(m), HostName: optional(m.HostName),
 		BiosVersion: optional(m.Firmware.Version), PowerState: m.Power, LastResetTime: optional(timestamp(m.LastReset)),
-		Status: newStatusBody(uri, m.Status), Boot: newBootBody(uri, m),
+		Status: newStatusBody(uri, m.Status), Boot: newBootBody(uri, m), RestorePolicy: m.powerRestorePolicy(),
 		ProcessorSummary: newProcessorSummary(m), MemorySummary: newMemorySummary(m),
 		Processors: link{uri + "/Processors"}, Memory: link{uri + "/Memory"},
 		Ethernet: link{uri + "/EthernetInterfaces"}, Storage: link{uri + "/Storage"}, SimpleStorage: link{uri + "/SimpleStorage"},
@@ -133,6 +134,14 @@ func computerSystemResource(s *Service, m *System, _ map[string]string) (resourc
 		Actions: newSystemActions(uri, m),
 		Oem:     s.systemOem(m),
 	}, nil
+}
+
+// powerRestorePolicy is never AlwaysOn, because a VM that a client has powered off stays off.
+func (m *System) powerRestorePolicy() string {
+	if m.StaysOffAfterPowerLoss {
+		return "AlwaysOff"
+	}
+	return "LastState"
 }
 
 func systemURI(id SystemID) string { return systemsURI + "/" + string(id) }

@@ -20,6 +20,7 @@ type manager struct {
 	FirmwareVersion    *string           `json:"FirmwareVersion"`
 	UUID               *string           `json:"UUID"`
 	ServiceUUID        *string           `json:"ServiceEntryPointUUID"`
+	Identification     *string           `json:"ServiceIdentification"` // always null, but Ansible fails without it
 	PowerState         PowerState        `json:"PowerState"`
 	Status             statusBody        `json:"Status"`
 	EthernetInterfaces link              `json:"EthernetInterfaces"`

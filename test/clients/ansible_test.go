@@ -4,14 +4,35 @@ import (
 	"maps"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
+
+// ansibleCommand runs Debian's Ansible, or the current one if ANSIBLE_ROOT is the output of install-ansible.sh.
+func ansibleCommand(t *testing.T, args ...string) *exec.Cmd {
+	t.Helper()
+	root := os.Getenv("ANSIBLE_ROOT")
+	if root == "" {
+		own := []string{installed(t, "usr/bin/ansible"), "--extra-vars", "ansible_python_interpreter=" + installed(t, "usr/bin/python3")}
+		return python(t, append(own, args...)...)
+	}
+	testdata, err := filepath.Abs("testdata")
+	require.NoError(t, err)
+	shell := harness.Isolated(t)
+	shell = shell.With("PATH=/usr/bin:/bin", "TMPDIR="+shell.Dir, "LC_ALL=C.UTF-8", "PYTHONPATH="+testdata, "PYTHONPYCACHEPREFIX="+root+"/pycache")
+	own := []string{root + "/bin/ansible", "--extra-vars", "ansible_python_interpreter=" + root + "/bin/python3"}
+	command := shell.Command(t.Context(), root+"/bin/python3", append(own, args...)...)
+	command.WaitDelay = time.Second // a child of a killed client may keep its output open
+	return command
+}
 
 // ansible runs a module of community.general, requires success and returns the module's result.
 func (r replica) ansible(t *testing.T, module string, args object) document {
@@ -21,8 +42,7 @@ func (r replica) ansible(t *testing.T, module string, args object) document {
 		all["username"], all["password"] = username, password
 	}
 	maps.Copy(all, args)
-	command := python(t, installed(t, "usr/bin/ansible"), "localhost", "--inventory", "localhost,", "--connection", "local", "--tree", "results",
-		"--extra-vars", "ansible_python_interpreter="+installed(t, "usr/bin/python3"),
+	command := ansibleCommand(t, "localhost", "--inventory", "localhost,", "--connection", "local", "--tree", "results",
 		"--module-name", "community.general."+module, "--args", toJSON(t, all))
 	config := filepath.Join(command.Dir, "ansible.cfg") // Ansible requires the extension
 	require.NoError(t, os.WriteFile(config, nil, 0o600))
@@ -92,7 +112,7 @@ func TestAnsibleUsesSessions(t *testing.T) {
 func TestAnsibleGathersAllSystemFacts(t *testing.T) {
 	m := newMachine(t, running)
 	facts := document{m.ansible(t, "redfish_info", object{"category": "Systems", "command": "all"}).at("redfish_facts")}
-	// This release finds no storage controllers, because it reads only the deprecated property StorageControllers.
+	// Debian's release finds no storage controllers, because it reads only the deprecated property StorageControllers.
 	for fact, want := range map[string]string{
 		"system": `"SerialNumber":"SN-0001"`, "cpu": `"TotalCores":4`, "memory": `"CapacityMiB":16384`, "nic": `"MACAddress":"02:00:00:00:00:01"`,
 		"disk": `"CapacityBytes":128849018880`, "bios_attribute": `"BootMode":"UEFI"`, "boot_order": "root",
@@ -100,6 +120,31 @@ func TestAnsibleGathersAllSystemFacts(t *testing.T) {
 	} {
 		require.Equal(t, true, facts.at(fact, "ret"), "%s: %v", fact, facts.at(fact))
 		require.Contains(t, toJSON(t, facts.at(fact, "entries", 0)), want, fact)
+	}
+}
+
+// Current releases fail if one of two optional properties is absent.
+func TestAnsibleGathersEverything(t *testing.T) {
+	for category, want := range map[string]map[string]string{
+		"Systems": {"power_restore_policy": `"LastState"`},
+		"Manager": {"service_id": `"service_identification":null`},
+		"all":     {"power_restore_policy": `"LastState"`, "service_id": `"service_identification":null`},
+	} {
+		t.Run(category, func(t *testing.T) {
+			if os.Getenv("ANSIBLE_ROOT") == "" {
+				t.Skip("needs a current Ansible: make test-clients")
+			}
+			m := newMachine(t, running, func(vm *virtv1.VirtualMachine) { vm.Annotations = map[string]string{markers.Credentials: "node-bmc"} })
+			harness.Eventually(t, func() bool { return m.As("node", password).Do(t, "GET "+systemURI, nil).Status == http.StatusOK }, "the VM's login is not loaded")
+			// The module needs the option manager if the user sees several.
+			for _, args := range []object{{"manager": systemID}, {"username": "node"}} {
+				maps.Copy(args, object{"category": category, "command": "all"})
+				facts := m.ansible(t, "redfish_info", args)
+				for fact, value := range want {
+					require.Contains(t, toJSON(t, facts.at("redfish_facts", fact)), value)
+				}
+			}
+		})
 	}
 }
 

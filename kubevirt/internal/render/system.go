@@ -55,6 +55,8 @@ func System(m *model.Machine, in Input) *redfish.System {
 		Interfaces: interfacesOf(m, hw), Disks: disksOf(m, hw, in),
 		KubeVirt: platformOf(m),
 	}
+	strategy := m.UserStrategy()
+	s.StaysOffAfterPowerLoss = strategy == model.Manual || strategy == model.Once
 	s.KubeVirt.RebootRepeatsInstaller = in.Capabilities != nil && m.WithDiskHistory(in.Claims).RebootRepeatsInstaller(*in.Capabilities)
 	s.KubeVirt.LosesBootEntries = m.FirmwareSource().LosesBootEntries()
 	s.KubeVirt.Member = Member(m, in.Claims, in.Now)

@@ -56,6 +56,16 @@ func TestHostNameOfTheTemplateReplacesTheVMName(t *testing.T) {
 	require.Equal(t, "master-0", renderSystem(m, nil).HostName)
 }
 
+func TestRunStrategySaysWhetherAVMReturnsAfterAPowerLoss(t *testing.T) {
+	for strategy, staysOff := range map[model.RunStrategy]bool{model.Always: false, model.RerunOnFailure: false, model.Manual: true, model.Once: true} {
+		require.Equal(t, staysOff, renderSystem(modeltest.Machine(strategy, "running"), nil).StaysOffAfterPowerLoss, strategy)
+
+		stopped := modeltest.Machine(model.Halted, "ended")
+		stopped.VM.Annotations.StoppedRunStrategy = strategy
+		require.Equal(t, staysOff, renderSystem(stopped, nil).StaysOffAfterPowerLoss, "a power-off does not change it: %s", strategy)
+	}
+}
+
 func TestRunningVMIsRenderedFromItsVMI(t *testing.T) {
 	m := withHardware(modeltest.Machine(model.Always, "running", modeltest.WithVMICondition("Ready", "True", "", ""),
 		modeltest.WithVMICondition("AgentConnected", "True", "", ""), withVMCondition("RestartRequired", "True", "", "")))

@@ -7,6 +7,16 @@ metadata:
   annotations: {guest.kubevirt-redfish.io/content: os}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 120Gi}}}
 ---
+# The login of lab/node, if a test gives it the annotation.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: node-bmc
+  namespace: lab
+  labels: {kubevirt-redfish.io/bmc-credentials: "true"}
+type: kubevirt-redfish.io/bmc-credentials
+stringData: {username: node, password: correct-horse}
+---
 # A second system, so that clients have to choose.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
