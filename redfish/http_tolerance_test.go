@@ -132,7 +132,7 @@ func toleratedProperties() map[string]tolerated {
 		"integer with a fraction":      {"PATCH " + sessionService, `{"SessionTimeout":1200.0}`, timeout},
 		"integer with an exponent":     {"PATCH " + sessionService, `{"SessionTimeout":1.2e3}`, timeout},
 		"unchanged ServiceEnabled":     {"PATCH " + sessionService, extend(timeout, `"ServiceEnabled":true`), timeout},
-		"unsupported property":         system(`"PowerRestorePolicy":"AlwaysOn"`),
+		"unsupported property":         system(`"PowerOnDelaySeconds":5`),
 		"part of a read-only object":   {"PATCH " + node0, `{"Status":{"State":"Enabled"}}`, `{"SystemType":"Virtual"}`},
 		"null object":                  {"PATCH " + node0, `{"AssetTag":"a","Boot":null}`, `{"AssetTag":"a"}`},
 		"read-only BIOS attribute":     {"PATCH " + node0 + "/Bios/Settings", `{"Attributes":{"BootMode":"Legacy","ThreadsPerCore":1}}`, legacy},
@@ -197,7 +197,8 @@ func TestOwnerCanWriteBackAccountWithNewPassword(t *testing.T) {
 
 func TestIgnoredPropertiesAreReported(t *testing.T) {
 	for members, want := range map[string]string{
-		`"PowerRestorePolicy":"AlwaysOn"`: "PropertyUnknown",
+		`"PowerOnDelaySeconds":5`:         "PropertyUnknown",
+		`"PowerRestorePolicy":"AlwaysOn"`: "PropertyNotWritable",
 		`"PowerState":"Off"`:              "To change the power state, POST a ResetType to " + node0 + reset,
 	} {
 		info, err := json.Marshal(decodeOK(t, newWriteEnv(t).send("PATCH "+node0, extend(plainBoot, members)))["@Message.ExtendedInfo"])
