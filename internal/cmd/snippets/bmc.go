@@ -18,7 +18,7 @@ func (h *host) credentials() credentials {
 }
 
 // credentialsSuffix follows the host's name in that of its Secret.
-const credentialsSuffix = "-bmc-secret" //nolint:gosec // a part of a name
+const credentialsSuffix = "-bmc-secret"
 
 func (h *host) credentialsName() string { return h.Name + credentialsSuffix }
 
