@@ -2,7 +2,6 @@ package bench
 
 import (
 	"crypto/x509"
-	"encoding/base64"
 	"encoding/json"
 	"encoding/pem"
 	"errors"
@@ -92,7 +91,7 @@ func withInstallation(next http.Handler, certificate []byte, address string) htt
 	return mux
 }
 
-// siteVM takes the namespace, the name, the labels, the run strategy, the MAC address and the password in base64.
+// siteVM takes the namespace, the name, the labels, the run strategy, the MAC address and the password.
 const siteVM = `
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
@@ -118,7 +117,7 @@ apiVersion: v1
 kind: Secret
 metadata: {namespace: %[1]s, name: %[2]s-bmc, labels: {kubevirt-redfish.io/bmc-credentials: "true"}}
 type: kubernetes.io/basic-auth
-data: {username: Ym1j, password: %[6]s}
+stringData: {username: bmc, password: %[6]q}
 ---`
 
 // siteFleet has every second worker running, and control planes of three running members.
@@ -128,14 +127,13 @@ func siteFleet(t testing.TB, vms int) sim.Fleet {
 	mac := func(group, i int) string {
 		return net.HardwareAddr{2, 0, 0, byte(group), byte(i >> 8), byte(i)}.String()
 	}
-	generate := func() string { return base64.StdEncoding.EncodeToString([]byte(randompassword.Generate())) }
 	for i := range vms {
 		labels := fmt.Sprintf("role: worker, rack: r%d", i%7)
-		fmt.Fprintf(&text, siteVM, "workers", fmt.Sprintf("worker-%d", i), labels, []string{"Always", "Halted"}[i%2], mac(0, i), generate())
+		fmt.Fprintf(&text, siteVM, "workers", fmt.Sprintf("worker-%d", i), labels, []string{"Always", "Halted"}[i%2], mac(0, i), randompassword.Generate())
 	}
 	for i := range vms / 3 * 3 {
 		plane := fmt.Sprintf("cp%d", i/3)
-		fmt.Fprintf(&text, siteVM, "planes", fmt.Sprintf("%s-%d", plane, i%3), "vcp-cluster: "+plane, "Always", mac(1, i), generate())
+		fmt.Fprintf(&text, siteVM, "planes", fmt.Sprintf("%s-%d", plane, i%3), "vcp-cluster: "+plane, "Always", mac(1, i), randompassword.Generate())
 	}
 	fleet, err := sim.ParseFleet(strings.NewReader(text.String()))
 	require.NoError(t, err)

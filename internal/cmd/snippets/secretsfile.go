@@ -10,21 +10,19 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
-	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/members"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/prefetch"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // This file keeps one Secret in the directory of --dir for each of its BareMetalHosts.
-
-// parallelLoginReads limits the API requests in flight for hosts that are not selected.
-const parallelLoginReads = 16
 
 var separatorLine = regexp.MustCompile(`(?m)^---\n`)
 
@@ -82,25 +80,24 @@ func (s *snippet) updateSecrets(ctx context.Context, c client.Reader, generated 
 // addMissingSecrets completes secrets, which has the text of each Secret by its name.
 func (s *snippet) addMissingSecrets(ctx context.Context, c client.Reader, secrets map[string]string) (lacking []string, err error) {
 	var missing []*writtenHost
+	var names []string
 	for i := range s.hostFile.hosts {
 		written := &s.hostFile.hosts[i]
 		name := string(written.Spec.BMC.CredentialsName)
 		isOurs := name == written.Metadata.Name+credentialsSuffix // otherwise the user provides it
 		if isOurs && secrets[name] == "" {
-			missing = append(missing, written)
+			missing, names = append(missing, written), append(names, written.Metadata.Name)
 		}
 	}
 	logins := make([]bmc.Login, len(missing))
 	failures := make([]error, len(missing))
-	var reads errgroup.Group
-	reads.SetLimit(parallelLoginReads)
-	for i, written := range missing {
-		reads.Go(func() error {
-			logins[i], failures[i] = s.readWrittenLogin(ctx, c, written)
-			return ctx.Err()
-		})
-	}
-	if err := reads.Wait(); err != nil {
+	vms := prefetch.New(c)
+	vms.Load(ctx, prefetch.VMs, prefetch.Keys(s.Namespace, names...))
+	err = parallel.Each(missing, func(i int, written *writtenHost) error {
+		logins[i], failures[i] = s.readWrittenLogin(ctx, vms, written)
+		return ctx.Err()
+	})
+	if err != nil {
 		return nil, err
 	}
 	for i, written := range missing {
