@@ -96,6 +96,7 @@ func TestSystemReportsWhatTheFirmwareHasDoneWithTheImage(t *testing.T) {
 			require.Equal(t, redfish.HealthWarning, s.Status.Health)
 			require.Contains(t, f.conditions(t), `The firmware did not boot the image, and reported "Not Found".`)
 			require.True(t, hasRisk(s, risk.DataOverwritten), "the old system has booted")
+			require.False(t, s.KubeVirt.Report.InstallationEnded, "no installation has begun")
 			require.False(t, hasRisk(s, risk.GuestRunning) || hasRisk(s, risk.InstallerNeedsImage))
 
 			f.eject(t, "node-0")

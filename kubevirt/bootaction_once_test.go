@@ -98,8 +98,10 @@ func TestImageLeavesTheBootOrderWhenItsInstallerReboots(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f, installer := startInstallation(t, tc.release, tc.patch)
+			require.False(t, f.node0(t).Describe().KubeVirt.Report.InstallationEnded)
 			f.finishInstallation(t, installer)
 			require.False(t, triesVirtualCD(&f.restartGuest(t).VMI.Hardware))
+			require.True(t, f.node0(t).Describe().KubeVirt.Report.InstallationEnded)
 			require.Equal(t, []string{"disk root"}, f.node0(t).Describe().KubeVirt.Report.NextBoot)
 			require.True(t, f.virtualMedia(t, "node-0", redfish.MediaCd).Inserted)
 		})
@@ -169,6 +171,16 @@ func TestRefusalOfAnEjectNamesThePendingBoot(t *testing.T) {
 	defer f.images.blockDownload("/slow.iso")()
 	f.boot(t, "/slow.iso", redfish.ResetForceRestart)
 	require.Contains(t, fmt.Sprint(f.node0(t).Describe().KubeVirt.Report.Risks), "A boot from an ISO is pending")
+}
+
+func TestEndOfAnInstallationIsNotReportedDuringTheNextBoot(t *testing.T) {
+	t.Parallel()
+	f, installer := startInstallation(t, "1.9")
+	f.finishInstallation(t, installer)
+	require.True(t, f.node0(t).Describe().KubeVirt.Report.InstallationEnded)
+	defer f.images.blockDownload("/slow.iso")()
+	f.boot(t, "/slow.iso", redfish.ResetForceRestart)
+	require.False(t, f.node0(t).Describe().KubeVirt.Report.InstallationEnded)
 }
 
 func TestSpentImageBootsWhenItIsSelected(t *testing.T) {

@@ -130,7 +130,7 @@ func accessRoutes() []route {
 		{path: sessionsURI + "/Members", schema: schemaSessionCollection, post: createSession},
 		{path: sessionsURI + "/{SessionId}", schema: schemaSession, get: sessionByID, remove: deleteSession, owner: sessionOwner,
 			store: func(s *Service) auth.Refresher { return s.Sessions.Store }},
-		{path: accountServiceURI, schema: schemaAccountService, get: static(accountServiceResource)},
+		{path: accountServiceURI, schema: schemaAccountService, get: accountServiceResource},
 		{path: accountsURI, schema: schemaManagerAccountCollection, get: accountCollection, post: createAccount},
 		{path: accountsURI + "/Members", schema: schemaManagerAccountCollection, post: createAccount},
 		{path: accountsURI + "/{ManagerAccountId}", schema: schemaManagerAccount, get: accountByID, patch: patchAccount, remove: deleteAccount, owner: accountOwner,

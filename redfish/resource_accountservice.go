@@ -14,26 +14,62 @@ import (
 
 type accountService struct {
 	head
-	Enabled      bool       `json:"ServiceEnabled"`
-	Status       statusBody `json:"Status"`
-	Local        string     `json:"LocalAccountAuth"`
-	Basic        string     `json:"HTTPBasicAuth"`
-	Types        []string   `json:"SupportedAccountTypes"`
-	MinPassword  int        `json:"MinPasswordLength"`
-	MaxPassword  int        `json:"MaxPasswordLength"`
-	Threshold    int        `json:"AccountLockoutThreshold"`
-	Duration     int        `json:"AccountLockoutDuration"`          // seconds
-	ResetAfter   int        `json:"AccountLockoutCounterResetAfter"` // seconds
-	ResetEnabled bool       `json:"AccountLockoutCounterResetEnabled"`
-	Logging      int        `json:"AuthFailureLoggingThreshold"`
-	Accounts     link       `json:"Accounts"`
-	Roles        link       `json:"Roles"`
-	PrivilegeMap link       `json:"PrivilegeMap"`
+	Enabled      bool              `json:"ServiceEnabled"`
+	Status       statusBody        `json:"Status"`
+	Local        string            `json:"LocalAccountAuth"`
+	Basic        string            `json:"HTTPBasicAuth"`
+	Types        []string          `json:"SupportedAccountTypes"`
+	MinPassword  int               `json:"MinPasswordLength"`
+	MaxPassword  int               `json:"MaxPasswordLength"`
+	Threshold    int               `json:"AccountLockoutThreshold"`
+	Duration     int               `json:"AccountLockoutDuration"`          // seconds
+	ResetAfter   int               `json:"AccountLockoutCounterResetAfter"` // seconds
+	ResetEnabled bool              `json:"AccountLockoutCounterResetEnabled"`
+	Logging      int               `json:"AuthFailureLoggingThreshold"`
+	Accounts     link              `json:"Accounts"`
+	Roles        link              `json:"Roles"`
+	PrivilegeMap link              `json:"PrivilegeMap"`
+	Oem          accountServiceOem `json:"Oem,omitzero"`
+}
+
+// accountServiceOem names the chassis that an account can be granted. The Chassis collection mixes them with those of the
+// VMs, and leaves out one that has the name of a VM.
+type accountServiceOem struct {
+	KubeVirt accountServiceKubeVirt `json:"KubeVirt"`
+}
+
+type accountServiceKubeVirt struct {
+	ODataType string             `json:"@odata.type"`
+	Chassis   []auth.ChassisName `json:"Chassis"`
 }
 
 var accountTypes = []string{"Redfish"}
 
-func accountServiceResource(*Service) resource {
+// accountServiceResource leaves out the chassis while the backend is not ready, because accounts work without it.
+func accountServiceResource(req *request) (content, error) {
+	return content{build: func() (resource, error) {
+		body := newAccountService()
+		if names, err := req.chassisNames(); err == nil {
+			body.Oem.KubeVirt = accountServiceKubeVirt{ODataType: oemType("AccountService"), Chassis: names}
+		}
+		return body, nil
+	}}, nil
+}
+
+// chassisNames returns the configured chassis that are granted to the caller.
+func (req *request) chassisNames() ([]auth.ChassisName, error) {
+	configured, err := req.service.Backend.Chassis(req.principal)
+	if err != nil {
+		return nil, err
+	}
+	names := make([]auth.ChassisName, len(configured))
+	for i := range configured {
+		names[i] = configured[i].Name
+	}
+	return names, nil
+}
+
+func newAccountService() accountService {
 	const seconds = int(auth.LockoutDuration / time.Second)
 	return accountService{
 		head:    newHead(accountServiceURI, schemaAccountService, "Account Service"),
@@ -150,14 +186,11 @@ func (a *accountChange) checkChassis(req *request, granted auth.Grants) error {
 	if a.chassis == nil {
 		return nil
 	}
-	configured, err := req.service.Backend.Chassis(req.principal)
+	configured, err := req.chassisNames()
 	if err != nil {
 		return err
 	}
-	allowed := []auth.ChassisName{auth.AllChassis}
-	for i := range configured {
-		allowed = append(allowed, configured[i].Name)
-	}
+	allowed := append([]auth.ChassisName{auth.AllChassis}, configured...)
 	for _, name := range *a.chassis {
 		if !slices.Contains(allowed, name) && !slices.Contains(granted.Names(), name) {
 			sent, _ := json.Marshal(*a.chassis) // strings always encode

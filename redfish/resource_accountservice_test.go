@@ -197,6 +197,18 @@ func TestAccountChassisGrants(t *testing.T) {
 	require.Equal(t, http.StatusForbidden, serve(s, basicRequest("rfpv1", "Aa1-longer.enough", http.MethodPatch, createdAccount, "{"+chassis(`"*"`)+"}")).Code)
 }
 
+func TestAccountServiceNamesOnlyTheCallersChassis(t *testing.T) {
+	backend := newBackend()
+	s := redfish.New(options(backend))
+	for user, names := range map[string]string{"admin": `["cp1","cp2","empty","cp1.named-like-a-chassis"]`, "operator": `["cp1"]`, "nobody": `[]`} {
+		require.Contains(t, serve(s, get(user, accountService)).Body.String(), `"Chassis":`+names, user)
+	}
+	backend.err = redfish.ErrNotReady
+	resp := serve(s, get("admin", accountService))
+	require.Equal(t, http.StatusOK, resp.Code)
+	require.NotContains(t, resp.Body.String(), "Chassis")
+}
+
 func TestLockedAccountIsReportedAndUnlocked(t *testing.T) {
 	s, _ := withAccount(t)
 	for i := range auth.LockoutThreshold {

@@ -55,6 +55,17 @@ type certificate struct {
 	SerialNumber  string                `json:"SerialNumber"`
 	Fingerprint   string                `json:"Fingerprint"`
 	HashAlgorithm string                `json:"FingerprintHashAlgorithm"`
+	Oem           certificateOem        `json:"Oem,omitzero"`
+}
+
+// certificateOem marks a certificate that the actions of the CertificateService cannot replace.
+type certificateOem struct {
+	KubeVirt certificateKubeVirt `json:"KubeVirt"`
+}
+
+type certificateKubeVirt struct {
+	ODataType string `json:"@odata.type"`
+	FromFile  bool   `json:"FromFile"`
 }
 
 type certificateIdentifier struct {
@@ -129,6 +140,7 @@ func certificateResource(uri string, certs *tlscert.Certificates) certificate {
 	}
 	if certs.Given() {
 		body.Description = "Shared by all managers. To replace it, update the file that server.tls.cert_file names."
+		body.Oem.KubeVirt = certificateKubeVirt{ODataType: oemType("Certificate"), FromFile: true}
 	}
 	if strings.Count(body.String, "-----BEGIN") > 1 {
 		body.Type = typePEMChain

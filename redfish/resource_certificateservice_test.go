@@ -301,7 +301,9 @@ func TestUnreplaceableCertificateExplainsWhy(t *testing.T) {
 	for name, test := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := withCertificates(test.certificates)
-			require.Contains(t, serve(s, get("admin", certificateURI)).Body.String(), test.description)
+			body := serve(s, get("admin", certificateURI)).Body.String()
+			require.Contains(t, body, test.description)
+			require.Equal(t, test.certificates == fromFiles, strings.Contains(body, `"FromFile":true`))
 			test.action.run(t, s, csrURI, minimalCSR)
 			_, chain := test.certificates.Current()
 			test.action.run(t, s, replaceURI, map[string]any{"CertificateUri": idRef(certificateURI), "CertificateType": "PEM", "CertificateString": string(chain)})

@@ -67,7 +67,7 @@ func TestOemObjectsAreValid(t *testing.T) {
 			seen[definition]++
 		}
 	}
-	require.Equal(t, []string{"ComputerSystem", "ManagerAccount", "Task"}, slices.Sorted(maps.Keys(seen)))
+	require.Equal(t, []string{"AccountService", "ComputerSystem", "ManagerAccount", "Task"}, slices.Sorted(maps.Keys(seen)))
 }
 
 func TestOemJSONSchemaMatchesCSDL(t *testing.T) {

@@ -53,6 +53,7 @@
         <Property Name="NextBootDisk" Type="Edm.String" Nullable="false"/>
         <Property Name="BootsAfterImage" Type="Edm.String" Nullable="false"/>
         <Property Name="ImageBoot" Type="KubeVirt.v1_0_0.ImageBoot" Nullable="false"/>
+        <Property Name="InstallationEnded" Type="Edm.Boolean" Nullable="false"/>
         <Property Name="GraphicalConsoleURI" Type="Edm.String" Nullable="false"/>
         <Property Name="ScreenshotURI" Type="Edm.String" Nullable="false"/>
         <Property Name="Conditions" Type="Collection(KubeVirt.v1_0_0.Condition)" Nullable="false"/>
@@ -102,6 +103,12 @@
         <Property Name="Action" Type="Edm.String" Nullable="false"/>
         <Property Name="Drive" Type="Edm.String" Nullable="false"/>
         <Property Name="UploadVolume" Type="Edm.String" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="AccountService" BaseType="Resource.OemObject">
+        <Property Name="Chassis" Type="Collection(Edm.String)" Nullable="false"/>
+      </ComplexType>
+      <ComplexType Name="Certificate" BaseType="Resource.OemObject">
+        <Property Name="FromFile" Type="Edm.Boolean" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ManagerAccount" BaseType="Resource.OemObject">
         <Property Name="Chassis" Type="Collection(Edm.String)" Nullable="false">

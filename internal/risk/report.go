@@ -21,6 +21,8 @@ type Report struct {
 	BootsAfterImage string `json:",omitempty"`
 	// ImageBoot is zero unless the VM runs with a one-time boot of the virtual CD, and its serial console log can be read.
 	ImageBoot ImageBoot `json:",omitzero"`
+	// InstallationEnded is true while the virtual CD holds an image whose installation has ended, with or without success.
+	InstallationEnded bool `json:",omitempty"`
 }
 
 // Activity is a change that is under way, and that PowerState does not show. The values are part of the API and must not

@@ -140,6 +140,14 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 	}
 }
 
+// hasInstallationEnded is false during a KubeVirt.BootImage, so that a client does not take the end of the previous
+// installation for that of the one it has asked for.
+func hasInstallationEnded(m *model.Machine) bool {
+	installation := m.Installation()
+	hasRun := installation.Image() != record.ImagePassedOver
+	return installation.Phase == model.InstallationFinished && hasRun && !m.BootAction().IsRunning()
+}
+
 func passedOverMessage(m *model.Machine) string {
 	reason := m.InstallerBoot().Reason
 	return `The firmware did not boot the image, and reported "` + reason + `". ` + passedOverRemedy(m, reason)

@@ -16,13 +16,14 @@ func riskReport(m *model.Machine, power redfish.PowerState, in Input) risk.Repor
 	next := m.NextBoot().Devices
 	risks := slices.Concat(dataRisks(m, in), memberRisks(m, in), guestRisks(m, power, in), imageRisks(m, in), cancelledBootAction(m))
 	return risk.Report{
-		Risks:           append([]risk.Risk{}, risks...),
-		Activities:      activities(m, power, in.Now),
-		NextFirmware:    m.NextFirmware(),
-		NextBoot:        describeDevices(next),
-		NextBootDisk:    leadingDisk(next),
-		BootsAfterImage: describeDevice(m.NextBootWithImage(m.Override().WithoutOverride()).Devices[0]),
-		ImageBoot:       imageBoot(m, in.Capabilities),
+		Risks:             append([]risk.Risk{}, risks...),
+		Activities:        activities(m, power, in.Now),
+		NextFirmware:      m.NextFirmware(),
+		NextBoot:          describeDevices(next),
+		NextBootDisk:      leadingDisk(next),
+		BootsAfterImage:   describeDevice(m.NextBootWithImage(m.Override().WithoutOverride()).Devices[0]),
+		ImageBoot:         imageBoot(m, in.Capabilities),
+		InstallationEnded: hasInstallationEnded(m),
 	}
 }
 
