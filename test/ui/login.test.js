@@ -42,12 +42,12 @@ test('each reason for a failed login has its message', async (t) => {
   assert.equal((await server.redfish('GET', '/redfish/v1/AccountService/Accounts/tenant')).Locked, true);
 });
 
-test('an expired session leads to the login, and from there back to the same page', async (t) => {
+test('a session that an administrator has ended leads to the login, and from there back to the same page', async (t) => {
   const page = await openPage(t, server, { user: 'operator', route: '#/systems/cp1.node-1/inventory' });
   await button(page, 'Power on').click();
   await page.getByRole('dialog').waitFor();
   await server.redfish('DELETE', (await sessionsOf('operator'))[0]);
-  await alert(page, 'Your session has expired').waitFor();
+  await alert(page, /Your session has ended.*somebody has ended it/).waitFor();
   assert.doesNotMatch(await page.locator('body').innerText(), /node-1/, 'neither the page nor its dialog remains');
 
   await logIn(page, 'operator');

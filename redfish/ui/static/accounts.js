@@ -1,7 +1,7 @@
 // The Accounts page.
-import { request } from './api.js';
+import { currentSession, request } from './api.js';
 import { el } from './dom.js';
-import { accountsUri, isEditable, readMembers, warningsOf } from './redfish.js';
+import { accountsUri, isEditable, readMembers, root, warningsOf } from './redfish.js';
 import { actionButton, listOf, needsAdministrator, settingsPage } from './settings.js';
 import * as ui from './widgets.js';
 
@@ -16,7 +16,8 @@ export const showAccounts = settingsPage('Accounts', async ({ ask, isAdministrat
   const rows = accounts.map((account) => [
     el('strong', {}, account.UserName),
     account.RoleId,
-    account.Oem.KubeVirt.Chassis.map((name) => (name === '*' ? 'All chassis' : name)).join(', '),
+    account.Oem.KubeVirt.Chassis.map((name) => (name === '*' ? 'All chassis' : name)).join(', ') ||
+      'None, so it sees no VMs',
     accountState(account),
     el(
       'div',
@@ -52,7 +53,24 @@ function accountButtons(account, ask) {
   /** @param {string} text @param {typeof edit} act */
   const button = (text, act) =>
     actionButton(text, account, () => act(account, ask), { 'aria-label': `${text} ${account.UserName}` });
-  return isEditable(account) ? [button('Edit', edit), button('Delete', remove)] : [];
+  const changes = isEditable(account) ? [button('Edit', edit), button('Delete', remove)] : [];
+  return [account.Locked && button('Unlock', unlock), ...changes];
+}
+
+/** @param {Account} account @param {string} consequence */
+function ownAccountNotice(account, consequence) {
+  const isOwn = account.UserName === currentSession()?.user;
+  return isOwn && ui.notice('Warning', `This is your own account. ${consequence}`);
+}
+
+/** Returns a paragraph that gets the names of the chassis once they have been read. */
+function chassisNames() {
+  const text = el('p', { class: 'muted names', tabindex: 0 }, 'Loading the names of the chassis…');
+  request('GET', `${root}/AccountService`)
+    .then(({ Oem }) => `This server has these chassis: ${Oem.KubeVirt.Chassis.join(', ') || 'none'}.`)
+    .catch(() => 'The names of the chassis cannot be loaded.')
+    .then((names) => text.replaceChildren(names));
+  return text;
 }
 
 /** @param {Account} [account] Absent for a new one. */
@@ -67,6 +85,7 @@ function accountFields(account) {
     ui.field(account ? 'New password (optional)' : 'Password', password),
     ui.field('Role', role),
     ui.field('Chassis (names separated by commas, or * for all)', chassis),
+    chassisNames(),
     ui.checkField('Enabled', enabled),
     ui.checkField('Must change the password at the next login', mustChange),
   ];
@@ -78,14 +97,15 @@ function accountFields(account) {
     PasswordChangeRequired: mustChange.checked,
     Oem: { KubeVirt: { Chassis: listOf(chassis) } },
   });
-  return { fields, read };
+  return { fields, read, chassis };
 }
 
 /** @param {Ask} ask */
 function create(ask) {
   const name = el('input', { required: true, autofocus: true, autocomplete: 'off', autocapitalize: 'none' });
-  const { fields, read } = accountFields();
+  const { fields, read, chassis } = accountFields();
   return ask({ title: 'Add an account', action: 'Add' }, [ui.field('User name', name), ...fields], async () => {
+    if (listOf(chassis).length === 0) throw new Error('Name at least one chassis, or the account would see no VMs.');
     await request('POST', accountsUri, { UserName: name.value, ...read() });
     return `Added “${name.value}”.`;
   });
@@ -98,7 +118,8 @@ function edit(account, ask) {
   /** Lasts across attempts, because a failed one may have saved a part. @type {Set<string>} */
   const touched = new Set();
   const hint = ui.muted('If you set a password or disable the account, everyone who uses it is logged out.');
-  return ask({ title: `Edit ${account.UserName}`, action: 'Save' }, [...fields, hint], async () => {
+  const own = ownAccountNotice(account, 'If you take its rights away, you cannot give them back yourself.');
+  return ask({ title: `Edit ${account.UserName}`, action: 'Save' }, [own, ...fields, hint], async () => {
     const after = read();
     for (const name of Object.keys(after)) {
       if (JSON.stringify(after[name]) !== JSON.stringify(before[name])) touched.add(name);
@@ -114,13 +135,28 @@ function edit(account, ask) {
 }
 
 /** @param {Account} account @param {Ask} ask */
+function unlock(account, ask) {
+  const content = [
+    el('p', {}, 'Wrong passwords have locked this account. A client that keeps sending new ones locks it again.'),
+    ui.muted(
+      'If the server has several replicas, only the one that answers unlocks it. On the others, the lockout ends by itself.',
+    ),
+  ];
+  return ask({ title: `Unlock ${account.UserName}?`, action: 'Unlock' }, content, async () => {
+    await request('PATCH', account['@odata.id'], { Locked: false });
+    return `Unlocked “${account.UserName}”.`;
+  });
+}
+
+/** @param {Account} account @param {Ask} ask */
 function remove(account, ask) {
   const effect = el(
     'p',
     {},
     'Everyone who uses this account is logged out and loses access. Its event subscriptions end too.',
   );
-  return ask({ title: `Delete ${account.UserName}?`, action: 'Delete', danger: true }, [effect], async () => {
+  const own = ownAccountNotice(account, 'You will be logged out, and cannot log in with it again.');
+  return ask({ title: `Delete ${account.UserName}?`, action: 'Delete', danger: true }, [own, effect], async () => {
     await request('DELETE', account['@odata.id']);
     return `Deleted “${account.UserName}”.`;
   });

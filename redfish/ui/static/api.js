@@ -9,6 +9,10 @@ const timeoutMs = 60_000;
 /** Dispatches `end`, with a message for the user as its detail, when the server no longer accepts the session. */
 export const sessionEvents = new EventTarget();
 
+/** The server does not say why it no longer accepts a token. */
+export const sessionEndedText =
+  'Your session has ended. Either it has expired, or somebody has ended it or changed your account. Log in again to continue.';
+
 /** A failed request. Its message is fit to show. */
 export class ApiError extends Error {
   /**
@@ -110,8 +114,6 @@ function endSessionIfRejected({ status, code }) {
   const mustChange = code.endsWith('.PasswordChangeRequired');
   if (status !== 401 && !mustChange) return;
   storeSession(null);
-  const detail = mustChange
-    ? 'Your password must be changed. Log in again to change it.'
-    : 'Your session has expired. Log in again to continue.';
+  const detail = mustChange ? 'Your password must be changed. Log in again to change it.' : sessionEndedText;
   sessionEvents.dispatchEvent(new CustomEvent('end', { detail }));
 }

@@ -35,9 +35,14 @@ export const showCertificate = settingsPage('Certificate', async ({ ask, isAdmin
     ),
     el('div', { class: 'toolbar' }, buttons),
   ];
+  const fromFile =
+    certificate.Oem?.KubeVirt.FromFile &&
+    ui.muted(
+      'The certificate comes from the file that server.tls.cert_file names in the server’s configuration. To replace it, update that file, or the Secret that is mounted there.',
+    );
   return [
     certificateCard(certificate),
-    ui.card('Replace the certificate', isAdministrator ? steps : needsAdministrator('replace it')),
+    ui.card('Replace the certificate', fromFile || (isAdministrator ? steps : needsAdministrator('replace it'))),
   ];
 });
 

@@ -1,5 +1,5 @@
 // The login page, and the page on which users change their own password.
-import { hasStatus, send, storeSession } from './api.js';
+import { hasStatus, send, sessionEndedText, storeSession } from './api.js';
 import { el, render } from './dom.js';
 import { accountUri, isEditable, messagesOf, readOwnAccount, root } from './redfish.js';
 import { shareSession } from './tabs.js';
@@ -118,7 +118,7 @@ function showPasswordChange(main, { token, user }, { account, intro, cancel, onL
     try {
       await send('PATCH', account, { token, body: { Password: password.value } });
     } catch (error) {
-      if (hasStatus(error, 401)) return showLogin(main, 'Your session has expired. Log in again to continue.', onLogin);
+      if (hasStatus(error, 401)) return showLogin(main, sessionEndedText, onLogin);
       return render(alert, notice('Critical', errorText(error)));
     }
     storeSession(null); // the change has ended it

@@ -34,6 +34,9 @@ export const showSessions = settingsPage('Sessions', async ({ ask, isAdministrat
       `Each login starts a session, which ends when it has been idle for ${timeout}.`,
       change,
     ),
+    ui.muted(
+      'A session is never idle while a browser tab shows this web UI, so log out before you leave your computer.',
+    ),
     el('div', { class: 'card' }, ui.table(['User', 'From', 'Opened', 'Actions'], rows, 'There are no sessions.')),
   ];
 });
