@@ -123,8 +123,9 @@ async function secureBoot(page, { name, operates }) {
   assert.equal(await button(page, 'Turn Secure Boot on').isEnabled(), operates);
   for (const state of operates ? ['on', 'off'] : []) {
     await confirm(page, `Turn Secure Boot ${state}`);
-    const line = await page.getByText(`Secure Boot is set to ${state}.`).innerText();
-    assert.equal(line.includes('from the next start'), state === 'on');
+    await page
+      .getByText(`Secure Boot is off${state === 'on' ? ', and will be on from the next start' : ''}.`)
+      .waitFor();
     assert.equal((await read(`Systems/cp1.${name}/SecureBoot`)).SecureBootEnable, state === 'on');
   }
   await assertUsable(page);

@@ -58,11 +58,19 @@ export function secureBootSetting({ system, secureBoot }, machine, signal) {
     );
     if (confirmed) await machine.perform(action, 'PATCH', `${machine.uri}/SecureBoot`, { SecureBootEnable: !isOn });
   }
-  const isPending = hasGuest(system) && isOn !== (secureBoot.SecureBootCurrentBoot === 'Enabled');
-  const caveat = secureBoot['SecureBootEnable@Message.ExtendedInfo']?.[0]?.Message;
-  const note = caveat ?? (isPending && 'This takes effect from the next start of the VM.');
   return [
-    el('p', {}, 'Secure Boot is set to ', el('strong', {}, isOn ? 'on' : 'off'), '. ', note),
+    el('p', {}, 'Secure Boot is ', el('strong', {}, secureBootState(system, secureBoot)), '.'),
     el('button', { type: 'button', 'data-key': action, onclick }, action),
   ];
+}
+
+/**
+ * Says what the firmware does, and how that differs from the setting.
+ * @param {import('./redfish.js').System} system @param {import('./redfish.js').SecureBoot} secureBoot
+ */
+export function secureBootState(system, { SecureBootEnable, SecureBootCurrentBoot, SecureBootMode }) {
+  const next = SecureBootMode === 'UserMode' ? 'on' : 'off';
+  if (next === 'on' && !SecureBootEnable) return 'on, although it is set to off';
+  const now = SecureBootCurrentBoot === 'Enabled' ? 'on' : 'off';
+  return hasGuest(system) && now !== next ? `${now}, and will be ${next} from the next start` : next;
 }

@@ -1,6 +1,7 @@
 // The Inventory tab.
 import { request } from './api.js';
 import { el } from './dom.js';
+import { secureBootState } from './firmware.js';
 import { loadedTab } from './loaded.js';
 import { readMembers, root, systemUri } from './redfish.js';
 import { card, facts, state, table } from './widgets.js';
@@ -26,7 +27,7 @@ export const inventoryTab = loadedTab('the inventory', async (id, system) => {
   const firmware = facts({
     Type: system.Boot.BootSourceOverrideMode === 'Legacy' ? 'BIOS' : system.Boot.BootSourceOverrideMode,
     Version: system.BiosVersion,
-    'Secure Boot': secureBoot && (secureBoot.SecureBootEnable ? 'Enabled' : 'Disabled'),
+    'Secure Boot': secureBoot && secureBootState(system, secureBoot).replace(/^o/, 'O'),
     Manufacturer: system.Manufacturer,
     Model: system.Model,
     'Serial number': system.SerialNumber,
