@@ -197,11 +197,11 @@ describe('control planes', { concurrency: 2 }, () => {
     await page.getByText(text).waitFor();
   });
 
-  test('an action on several systems goes on after a failure, and spares those out of sight', async (t) => {
+  test('an action on several systems goes on after a failure', async (t) => {
     const images = await serveImages(t);
     const page = await openPage(t, server, { user: 'operator' });
-    await box(page, 'all on this page').check();
     await page.getByRole('searchbox').fill('batch');
+    await box(page, 'all on this page').check();
     await page.route(/batch-a.*BootImage$/, (route) => unavailable(route));
     await button(page, 'Boot from ISO').click();
     await page.keyboard.type(`${images.url}/slow.iso\n`);

@@ -1,8 +1,8 @@
 // Confirms an action on one system or several, and sends it with the risks that the user has accepted.
-import { ApiError, request } from './api.js';
+import { ApiError } from './api.js';
 import { confirm } from './dialog.js';
 import { el } from './dom.js';
-import { stableId, systemUri } from './redfish.js';
+import { stableId } from './redfish.js';
 import { acceptedRisks, riskNotices } from './risk.js';
 import { systemCount } from './widgets.js';
 
@@ -15,6 +15,8 @@ import { systemCount } from './widgets.js';
  * @property {string} name Names it in reports.
  * @property {(systems: System[]) => Found[]} risks
  * @property {boolean} [asksOnlyAboutRisks] True if it needs no dialog unless it has a risk.
+ * @property {boolean} [staysOpen] True if its dialog stays open after a failure, so that the user can correct a field.
+ * @property {(string | null)[]} [states] The power states of the systems that it goes to in a bulk action. Default: all.
  * @property {(systems: System[], subject: string, risks: Found[]) => Proposal} propose Called for each dialog, so
  *   fields whose values must last are created outside of it.
  */
@@ -28,44 +30,52 @@ import { systemCount } from './widgets.js';
  */
 
 /**
- * Reads the systems, asks the user, and sends the requests. The server refuses those that have gained a risk since, and
- * the user is then asked about these. Rejects if a system cannot be read.
- * @param {Action} action @param {string[]} ids @param {AbortSignal} signal
+ * Asks the user, and sends the requests. The server refuses those that have gained a risk since the systems were read,
+ * and the user is then asked about these.
+ * @param {Action} action @param {System[]} systems Read just now.
+ * @param {{signal: AbortSignal, notes?: import('./dom.js').Child[]}} options The notes are for the first dialog.
  * @param {(change: Confirmed) => Promise<unknown>} send Reports the outcome, and resolves to the error, if any.
  */
-export async function runAction(action, ids, signal, send) {
-  /** @type {System[]} */
-  let systems = await Promise.all(ids.map((id) => request('GET', systemUri(id))));
+export async function runAction(action, systems, { signal, notes = [] }, send) {
   let risks = action.risks(systems);
   /** @type {Found[]} */
   const shown = [];
-  for (let isRepeat = false; systems.length > 0; isRepeat = true) {
+  while (systems.length > 0) {
     const subject = systems.length === 1 ? stableId(systems[0]) : systemCount(systems.length);
     const proposal = action.propose(systems, subject, risks);
-    const mustAsk = risks.length > 0 || !action.asksOnlyAboutRisks;
-    if (mustAsk && !(await ask(proposal, systems, risks, { isRepeat, signal }))) return;
     shown.push(...risks);
-    risks = [];
-    // One after the other, so that the server judges each member with the previous ones already down.
-    for (const system of systems) {
-      const error = await send({ ...proposal.change(system, acceptedRisks(shown, system)), system });
-      if (error instanceof ApiError) risks.push(...error.risks.map((risk) => ({ ...risk, system })));
+    /** @type {Found[]} */
+    const gained = [];
+    async function sendAll() {
+      // One after the other, so that the server judges each member with the previous ones already down.
+      for (const system of systems) {
+        const error = await send({ ...proposal.change(system, acceptedRisks(shown, system)), system });
+        const refusedFor = error instanceof ApiError ? error.risks : [];
+        gained.push(...refusedFor.map((risk) => ({ ...risk, system })));
+        if (error && action.staysOpen && refusedFor.length === 0) throw error;
+      }
     }
+    const mustAsk = risks.length > 0 || !action.asksOnlyAboutRisks;
+    const submit = mustAsk && action.staysOpen ? sendAll : undefined;
+    if (mustAsk && !(await ask(proposal, systems, risks, { signal, notes, submit }))) return;
+    if (!submit) await sendAll();
+    risks = gained;
     systems = systems.filter((system) => risks.some((risk) => risk.system === system));
+    notes = [el('p', {}, 'The server has not done this yet, because a new risk has come up.')];
   }
 }
 
 /**
  * @param {Proposal} proposal @param {System[]} systems @param {Found[]} risks
- * @param {{isRepeat: boolean, signal: AbortSignal}} options
+ * @param {{signal: AbortSignal, notes: import('./dom.js').Child[], submit?: () => Promise<unknown>}} options
  */
-function ask({ question, subtitle, content }, systems, risks, { isRepeat, signal }) {
+function ask({ question, subtitle, content }, systems, risks, { signal, notes, submit }) {
   const isBulk = systems.length > 1;
   return confirm(
-    { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal },
+    { ...question, danger: question.danger || risks.some((risk) => risk.Consent), signal, submit },
     subtitle,
-    isRepeat && el('p', {}, 'The server has not done this yet, because a new risk has come up.'),
-    isBulk && el('p', { class: 'muted' }, systems.map(stableId).join(', ')),
+    isBulk && el('p', {}, systems.map(stableId).join(', ')),
+    notes,
     riskNotices(risks, isBulk),
     content,
   );

@@ -2,7 +2,17 @@
 import { request } from './api.js';
 import { refresher } from './live.js';
 import { sortRows } from './order.js';
-import { groupOf, isBoot, isRunning, readEach, readTasks, root, stableId, systemOfTask, systemUri } from './redfish.js';
+import {
+  groupOf,
+  isRunning,
+  isStart,
+  readEach,
+  readTasks,
+  root,
+  stableId,
+  systemOfTask,
+  systemUri,
+} from './redfish.js';
 import { powerText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Summary} Summary */
@@ -42,8 +52,8 @@ export class Fleet {
   media = new Map();
   /** Likewise. Reading it for all systems would double the size of the list. @type {Map<string, import('./redfish.js').Member | null>} */
   members = new Map();
-  /** The last "Boot from ISO" of the rows shown, by stable ID. @type {Map<string, import('./redfish.js').Task>} */
-  boots = new Map();
+  /** The boots and imports of the rows shown, by stable ID. @type {Map<string, import('./redfish.js').Task[]>} */
+  tasks = new Map();
   /** @type {Set<string>} */
   #changed = new Set();
   /** @type {Set<string>} */
@@ -55,7 +65,7 @@ export class Fleet {
   #onUpdate;
   #refresh;
   #refreshDetails;
-  #refreshBoots;
+  #refreshTasks;
 
   /** @param {import('./live.js').EventStream} stream @param {() => void} onUpdate @param {AbortSignal} signal */
   constructor(stream, onUpdate, signal) {
@@ -63,7 +73,7 @@ export class Fleet {
     this.#onUpdate = () => signal.aborted || onUpdate();
     this.#refresh = refresher(() => this.#load(), signal);
     this.#refreshDetails = refresher(() => this.#loadDetails(), signal);
-    this.#refreshBoots = refresher(() => this.#loadBoots(), signal);
+    this.#refreshTasks = refresher(() => this.#loadTasks(), signal);
     stream.settled.then(() => {
       stream.addEventListener('state', () => this.reload(), { signal });
       stream.onChange((change) => this.#invalidate(change), signal);
@@ -84,14 +94,14 @@ export class Fleet {
 
   /** Names the rows whose media, member state and tasks are needed. @param {Row[]} rows */
   show(rows) {
-    if (rows.some((row) => !this.#shown.includes(row))) this.#refreshBoots();
+    if (rows.some((row) => !this.#shown.includes(row))) this.#refreshTasks();
     this.#shown = rows;
     if (rows.some(({ system }) => !this.#currentDetails.has(system.Id))) this.#refreshDetails();
   }
 
   /** @param {import('./live.js').Change} change */
   #invalidate({ origin, messageId }) {
-    if (this.#shown.some(({ system }) => stableId(system) === systemOfTask(origin))) this.#refreshBoots();
+    if (this.#shown.some(({ system }) => stableId(system) === systemOfTask(origin))) this.#refreshTasks();
     const [, id, part] = origin.match(/\/Systems\/([^/]+)(\/.*)?/) ?? [];
     if (!id) return;
     if (/\.Resource(Created|Removed)$/.test(messageId)) {
@@ -153,14 +163,15 @@ export class Fleet {
     this.rows = sortRows(rows, this.order);
   }
 
-  async #loadBoots() {
+  async #loadTasks() {
     await afterPaint();
     const shown = new Set(this.#shown.map(({ system }) => stableId(system)));
     const tasks = await readTasks((id) => shown.has(id)).catch(() => null);
     if (!tasks) return retryMs;
-    this.boots = new Map(tasks.filter(isBoot).map((task) => [systemOfTask(task['@odata.id']), task]));
+    const wanted = tasks.filter((task) => !isStart(task));
+    this.tasks = Map.groupBy(wanted, (task) => systemOfTask(task['@odata.id']));
     this.#onUpdate();
-    return [...this.boots.values()].some(isRunning) ? taskPollMs : undefined;
+    return wanted.some(isRunning) ? taskPollMs : undefined;
   }
 
   async #loadDetails() {

@@ -4,7 +4,7 @@ import { checkField, field } from './widgets.js';
 
 /** @typedef {{Image: string, UserName?: string, Password?: string, VerifyCertificate?: boolean}} Image */
 
-export function imageFields({ autofocus = false, label = 'ISO URL' } = {}) {
+export function imageFields({ autofocus = false, label = 'ISO URL', value = '' } = {}) {
   const placeholder = 'https://images.example.com/agent.iso';
   const url = el('input', {
     type: 'url',
@@ -12,6 +12,7 @@ export function imageFields({ autofocus = false, label = 'ISO URL' } = {}) {
     pattern: '[Hh][Tt][Tt][Pp][Ss]?://.+',
     placeholder,
     autofocus,
+    value,
   });
   url.title =
     'The URL must start with http:// or https://. If it needs a login, write https://USER:PASSWORD@HOST/PATH.';
@@ -21,10 +22,13 @@ export function imageFields({ autofocus = false, label = 'ISO URL' } = {}) {
   const showDefault = () => {
     verify.defaultChecked = deviceVerifies || /^[^/]*\/\/[^/]*@/.test(url.value);
   };
-  url.addEventListener('input', showDefault);
+  url.addEventListener('input', () => {
+    if (/^\s/.test(url.value)) url.value = url.value.trimStart(); // the pattern would refuse it
+    showDefault();
+  });
   return {
     fields: [field(label, url), checkField('Verify the download server’s TLS certificate', verify)],
-    read: () => parseImage(url.value, verify.checked),
+    read: () => parseImage(url.value.trim(), verify.checked),
     /** Takes the default, which the user's choice overrides, from a device. @param {import('./redfish.js').Medium} [medium] */
     setDevice(medium) {
       // An inserted image's setting was a choice for that image only.

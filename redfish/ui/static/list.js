@@ -1,9 +1,10 @@
 // The list of systems. Search and grouping cover all of them, but only one page of rows is in the document.
 import { el, render } from './dom.js';
 import { Fleet, search } from './fleet.js';
+import { mediaLines } from './media.js';
 import { phaseState, quorumState } from './member.js';
 import { isOrder, nextOrder } from './order.js';
-import { isRunning, stableId } from './redfish.js';
+import { isBoot, isRunning, stableId } from './redfish.js';
 import { Selection, selectBox } from './selection.js';
 import * as ui from './widgets.js';
 
@@ -53,7 +54,7 @@ export function showList(main, stream, signal) {
         systemTable(shown, found, fleet, () => go(1)),
         pages > 1 && pager(page, pages, (step) => go(page + step)),
       );
-    selection.update(shown.map((row) => row.system));
+    selection.update(rows, shown);
   }
 
   input.addEventListener('input', () => go(1));
@@ -195,8 +196,10 @@ function systemRow(row, fleet, columns) {
   const cell = (/** @type {import('./dom.js').Child} */ value) => el('td', {}, ui.orDash(value));
   const member = fleet.members.get(system.Id);
   const phase = member ? phaseState(member, system) : unread(member);
-  const media = mediaText(fleet.media.get(system.Id));
-  const boot = bootState(fleet.boots.get(id));
+  const drives = fleet.media.get(system.Id);
+  const tasks = fleet.tasks.get(id) ?? [];
+  const media = drives ? mediaLines(drives, tasks) : unread(drives);
+  const boot = bootState(tasks.findLast(isBoot));
   return el(
     'tr',
     { 'data-key': id },
@@ -231,13 +234,6 @@ function bootState(task) {
 /** @param {null | undefined} value Undefined while loading, null after a failure. */
 function unread(value) {
   return el('span', { class: 'muted' }, value === null ? 'Unknown' : '…');
-}
-
-/** @param {import('./redfish.js').Medium[] | null | undefined} media */
-function mediaText(media) {
-  if (!media) return unread(media);
-  const names = media.filter((m) => m.Image).map((m) => (m.Inserted ? m.ImageName : `${m.ImageName} (failed)`));
-  return names.join(', ');
 }
 
 /** @param {number} page @param {number} pages @param {(step: number) => void} turn */

@@ -33,6 +33,7 @@ import { errorText } from './widgets.js';
  * @property {string} text
  * @property {Report[]} [details] The warnings that came with it.
  * @property {string} [task] The ID of the task that carries the operation on.
+ * @property {boolean} [isBootResult] True if it says that a boot from an ISO has completed.
  */
 
 /** No event reports conditions, the progress of an import, or a change of role. */
@@ -77,9 +78,11 @@ export class Machine {
 
   async #load() {
     try {
+      const before = this.snapshot;
       this.snapshot = await this.#read();
       this.error = null;
       await this.#follow(this.snapshot.tasks);
+      this.#reportInstallation(before, this.snapshot);
     } catch (error) {
       this.error = error;
       if (hasStatus(error, 404)) this.snapshot = null;
@@ -124,10 +127,21 @@ export class Machine {
       ? { severity: 'Critical', text: `${taskName(task)} failed. ${await readFailure(task)}` }
       : { severity: 'OK', text: `${taskName(task)}: ${task.TaskState.toLowerCase()}.` };
     // A completed boot proves only that the VM has started, which its message says.
-    if (isBoot(task) && task.TaskState === 'Completed') outcome.text += ` ${task.Messages[0].Message}`;
+    outcome.isBootResult = isBoot(task) && task.TaskState === 'Completed';
+    if (outcome.isBootResult) outcome.text += ` ${task.Messages[0].Message}`;
     const report = this.reports.find((report) => report.task === task.Id);
     if (report) Object.assign(report, outcome);
     else if (hasFailed) this.reports.push({ ...outcome, task: task.Id });
+  }
+
+  /** Reports an installation that ends while the page is open, in the place of its boot. @param {Snapshot | null} before @param {Snapshot} now */
+  #reportInstallation(before, { system, media }) {
+    if (!before || !system.Oem.KubeVirt.InstallationEnded) return;
+    const iso = media.find((medium) => medium.Id === 'Cd')?.ImageName ?? 'the ISO';
+    const text = `The installation from ${iso} has ended, and the ISO has left the boot order. The VM’s console shows whether it has succeeded.`;
+    const boot = this.reports.find((report) => report.isBootResult);
+    if (boot) Object.assign(boot, { text, isBootResult: false });
+    else if (!before.system.Oem.KubeVirt.InstallationEnded) this.reports.push({ severity: 'OK', text });
   }
 
   /**
@@ -137,7 +151,8 @@ export class Machine {
   async act(action, signal) {
     let isAccepted = false;
     try {
-      await runAction(action, [this.#id], signal, async ({ method, uri, body }) => {
+      const system = await request('GET', this.uri);
+      await runAction(action, [system], { signal }, async ({ method, uri, body }) => {
         const error = await this.perform(action.name, method, uri, body);
         isAccepted = !error;
         return error;

@@ -2,6 +2,7 @@
 // #/?q=SEARCH&sort=COLUMN&page=N for the list, #/systems/ID/TAB for a system, or one of settingsPages.
 import { showAccounts } from './accounts.js';
 import { currentSession, hasStatus, send, sessionEvents, storeSession } from './api.js';
+import { bulkReport, carryBulkReport, forgetBulkReport } from './bulk.js';
 import { showCertificate } from './certificate.js';
 import { el, render } from './dom.js';
 import { showList } from './list.js';
@@ -90,6 +91,8 @@ function followRoute(stream, signal) {
       const settings = settingsPages.find(({ hash }) => hash === location.hash);
       if (settings) settings.show(main, shown.signal);
       else if (!id) showList(main, stream, shown.signal);
+      if (!bulkReport.isConnected) main.append(bulkReport); // the list has its own place for it
+      carryBulkReport();
       render(nav, navLinks(settings?.label ?? 'Systems'));
       main.focus({ preventScroll: true });
       scrollTo(0, 0);
@@ -116,6 +119,7 @@ async function logOut() {
   if (!session) return;
   loggedIn.abort();
   storeSession(null); // first, so that nothing remains if the server does not answer
+  forgetBulkReport();
   history.replaceState(null, '', '#/');
   clearFrame();
   let message = '';

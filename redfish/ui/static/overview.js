@@ -4,6 +4,7 @@ import { overrideText } from './boot.js';
 import { el, render } from './dom.js';
 import { addressesOf } from './inventory.js';
 import { loadedTab } from './loaded.js';
+import { mediaLines } from './media.js';
 import { screenPreview } from './preview.js';
 import { readMembers, stableId, systemUri, taskName } from './redfish.js';
 import * as ui from './widgets.js';
@@ -61,7 +62,7 @@ export function overviewTab(panel, machine, signal) {
 }
 
 /** @param {Snapshot} snapshot */
-function summaryCard({ system, media }) {
+function summaryCard({ system, media, tasks }) {
   const vm = system.Oem.KubeVirt;
   const cpus = system.ProcessorSummary.LogicalProcessorCount;
   const memory = system.MemorySummary.TotalSystemMemoryGiB;
@@ -79,7 +80,7 @@ function summaryCard({ system, media }) {
     Memory: memory && `${memory.toLocaleString()} GiB`,
     'Boot override': overrideText(system.Boot),
     'Next boot': system.Oem.KubeVirt.NextBoot?.join(', then '),
-    'Inserted media': media.flatMap((medium) => (medium.Inserted ? [medium.ImageName] : [])).join(', '),
+    Media: mediaLines(media, tasks),
     'Asset tag': system.AssetTag,
   };
   return ui.card('Summary', ui.facts(values));

@@ -54,10 +54,11 @@ export const resets = [
 const usualTypes = ['On', 'Resume', 'GracefulShutdown'];
 
 /** @param {(typeof resets)[number]} reset @returns {import('./action.js').Action} */
-export function resetAction({ type, label, kind = '', effect }) {
+export function resetAction({ type, label, kind = '', states, effect }) {
   const isForced = type.startsWith('Force');
   return {
     name: label,
+    states, // a restart would start a system that is off
     risks: (systems) => risksOf(kind, systems).filter(({ Id }) => !(isForced && Id === 'ShutdownSkipped')),
     propose: (_, subject) => ({
       question: { title: `${label} ${subject}?`, action: label, danger: isForced },

@@ -31,7 +31,7 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
  *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
  *     Risks?: Risk[], NextBoot?: string[], BootsAfterImage?: string,
- *     ImageBoot?: {State: string}, ScreenshotURI?: string}}
+ *     ImageBoot?: {State: string}, InstallationEnded?: boolean, ScreenshotURI?: string}}
  * }} System
  */
 /**
@@ -43,10 +43,7 @@ import { currentSession, hasStatus, request } from './api.js';
  *   PercentComplete: number | null, Messages: Message[], TaskMonitor: string,
  *   Oem?: {KubeVirt: {Action?: 'BootImage' | 'Insert' | 'Restart' | 'Start', Drive?: string}}}} Task
  */
-/**
- * @typedef {{SecureBootEnable: boolean, SecureBootCurrentBoot: string,
- *   'SecureBootEnable@Message.ExtendedInfo'?: Message[]}} SecureBoot
- */
+/** @typedef {{SecureBootEnable: boolean, SecureBootCurrentBoot: string, SecureBootMode: string}} SecureBoot */
 /**
  * @typedef {{'@odata.id': string, '@Redfish.WriteableProperties': string[], UserName: string, RoleId: string,
  *   Enabled: boolean, Locked: boolean, PasswordChangeRequired: boolean, Oem: {KubeVirt: {Chassis: string[]}}}} Account
