@@ -68,7 +68,7 @@ export class EventStream extends EventTarget {
 
   /** @param {string} line */
   #receive(line) {
-    if (line === ': alive') this.#backoffMs = 0; // not on opening: a burst can overflow one stream after another
+    if (line === ': alive') this.#backoffMs = 0; // not on opening: one stream after another may open and end at once
     if (line === ': resync') this.#setState('live');
     if (!line.startsWith('data:')) return;
     for (const event of JSON.parse(line.slice('data:'.length)).Events) {
