@@ -320,9 +320,9 @@ test-limits: build ## check the limits that do not depend on timing: the program
 
 # The test of the target cluster's checks is a part of make test. It runs here too, so that one run reports every figure.
 .PHONY: bench
-bench: test-limits ## run test-limits, and measure CPU time and resident memory against their limits
+bench: test-limits ## run test-limits, and measure times and resident memory against their limits (needs kubectl)
 	$(TEST) -v -run '^TestSteadyTargetCausesFewWrites' ./controlplane/target
-	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -p 1 ./test/bench ./controlplane/vcp ./vmpolicy
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -p 1 ./test/bench ./controlplane/vcp ./vmpolicy
 
 .PHONY: bench-fence
 bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)

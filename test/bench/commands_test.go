@@ -22,7 +22,7 @@ const (
 	commandRoundTrip = 40 * time.Millisecond
 	// maxCPUGrowth limits a command's CPU time with ten times the VMs.
 	maxCPUGrowth = 12
-	// maxSearch limits the time that finding the server adds, in seconds.
+	// maxSearch limits the time that finding the server adds, and that a forwarded port adds to that, in seconds.
 	maxSearch = 0.25
 )
 
@@ -133,18 +133,25 @@ func timeCommand(b *testing.B, s *site, c userCommand) (wall, cpu, kubectl float
 	return median(walls), median(cpus), median(kubectls)
 }
 
-// BenchmarkFindingTheServer compares a command that is given the server's address and certificate with one that is not.
+// BenchmarkFindingTheServer compares a command that is given the server's address and certificate with one that finds
+// them, and that with one that has to forward a port.
 func BenchmarkFindingTheServer(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	s := startSite(b, *siteVMs, commandRoundTrip)
 	c := userCommand{line: "power status WORKERS", login: ownPasswords}
-	var added []float64
-	for range 9 {
-		given := c.run(b, s)
-		found := s.run(b, string(harness.Product(b)), c.args(s)...)
-		added = append(added, (found.wall - given.wall).Seconds())
+	find := func(isInternal bool) time.Duration {
+		s.isInternal.Store(isInternal)
+		cost := s.run(b, string(harness.Product(b)), c.args(s)...)
+		require.Equal(b, isInternal, cost.connections == 0, cost.stderr)
+		return cost.wall
 	}
-	checkRatio(b, "s that finding the server adds", median(added), maxSearch)
+	var finding, forwarding []float64
+	for range 9 {
+		given, found, forwarded := c.run(b, s).wall, find(false), find(true)
+		finding, forwarding = append(finding, (found-given).Seconds()), append(forwarding, (forwarded-found).Seconds())
+	}
+	checkRatio(b, "s that finding the server adds", median(finding), maxSearch)
+	checkRatio(b, "s that a forwarded port adds to that", median(forwarding), maxSearch)
 }
 
 // TestRequestsOfCommands counts what decides a command's time over a slow network. Only the requests to each VM's own
@@ -181,7 +188,7 @@ func TestRequestsOfCommands(t *testing.T) {
 			return []count{
 				{fmt.Sprintf("API requests of %s", tc), tc.api, countAt(s.api)},
 				{fmt.Sprintf("Redfish requests of %s", tc), tc.redfish, countAt(s.server)},
-				{fmt.Sprintf("connections to the server of %s", tc), min(tc.redfish, 1), cost.redfishConnections},
+				{fmt.Sprintf("connections to the server of %s", tc), min(tc.redfish, 1), cost.connections},
 			}
 		})
 	}

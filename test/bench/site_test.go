@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
 	"encoding/pem"
@@ -10,6 +11,7 @@ import (
 	"net/http"
 	"os/exec"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -24,6 +26,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/podforward"
 )
 
 // site is a simulated cluster with a server, and a user who reaches both through relays. It has as many workers in the
@@ -34,6 +37,8 @@ type site struct {
 	// given are the flags that say where the server is, and admin those of the administrator's login.
 	given, admin []string
 	image        string
+	// isInternal takes the load balancer from the server's Service, so that commands have to forward a port.
+	isInternal atomic.Bool
 }
 
 const siteConfig = `
@@ -56,8 +61,9 @@ func startSite(t testing.TB, vms int, roundTrip time.Duration) *site {
 	s.given = []string{"--bmc-url", "https://" + s.server.address, "--ca-file", caFile}
 	s.admin = []string{"--username", "admin", "--password-file", harness.File(t, password)}
 
-	api := harness.NewServer(t, withInstallation(harness.APIProxy(t, cluster.RESTConfig()), certificate, s.server.address))
+	api := harness.NewServer(t, s.withInstallation(harness.APIProxy(t, cluster.RESTConfig()), certificate, server.address))
 	api.EnableHTTP2 = true
+	api.TLS = &tls.Config{NextProtos: []string{"h2", "http/1.1"}} // a forwarded port needs the latter
 	api.StartTLS()
 	s.api = startRelay(t, api.Listener.Addr().String(), roundTrip)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: api.Certificate().Raw})
@@ -70,25 +76,40 @@ func startSite(t testing.TB, vms int, roundTrip time.Duration) *site {
 
 // withInstallation adds the objects by which commands find the server, because the simulator lacks their kinds. There is
 // no Secret for the administrator, so a command without --username uses the VMs' own passwords.
-func withInstallation(next http.Handler, certificate []byte, address string) http.Handler {
+func (s *site) withInstallation(next http.Handler, certificate []byte, podAddress string) http.Handler {
+	const namespace = "/api/v1/namespaces/bmc"
 	in := fixture.NewInstallation("bmc", certificate)
-	in.Expose(address)
+	internal := in.Service.DeepCopy()
+	in.Expose(s.server.address)
+	pod := corev1.Pod{Name: "server", Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}}
+
 	mux := http.NewServeMux()
 	mux.Handle("/", next)
+	mux.Handle(namespace+"/pods/server/portforward", podforward.Pod{"8443": podAddress})
 	for path, object := range map[string]any{
 		"/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/" + in.Binding.Name: in.Binding,
 		"/apis/apps/v1/deployments":                                      appsv1.DeploymentList{Items: []appsv1.Deployment{in.Deployment}},
 		"/apis/apps/v1/namespaces/bmc/deployments/" + in.Deployment.Name: in.Deployment,
-		"/api/v1/namespaces/bmc/services":                                corev1.ServiceList{Items: []corev1.Service{in.Service}},
-		"/api/v1/namespaces/bmc/secrets/" + in.Config.Name:               in.Config,
-		"/api/v1/namespaces/bmc/secrets/" + in.TLS.Name:                  in.TLS,
+		namespace + "/services/" + internal.Name:                         internal,
+		namespace + "/pods":                                              corev1.PodList{Items: []corev1.Pod{pod}},
+		namespace + "/secrets/" + in.Config.Name:                         in.Config,
+		namespace + "/secrets/" + in.TLS.Name:                            in.TLS,
 	} {
-		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, _ *http.Request) {
-			w.Header().Set("Content-Type", "application/json")
-			_ = json.NewEncoder(w).Encode(object) // fails only if the client is gone
-		})
+		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, _ *http.Request) { writeJSON(w, object) })
 	}
+	mux.HandleFunc("GET "+namespace+"/services", func(w http.ResponseWriter, _ *http.Request) {
+		service := in.Service
+		if s.isInternal.Load() {
+			service = *internal
+		}
+		writeJSON(w, corev1.ServiceList{Items: []corev1.Service{service}})
+	})
 	return mux
+}
+
+func writeJSON(w http.ResponseWriter, object any) {
+	w.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(w).Encode(object) // fails only if the client is gone
 }
 
 // siteVM takes the namespace, the name, the labels, the run strategy, the MAC address and the password.
@@ -144,8 +165,9 @@ func siteFleet(t testing.TB, vms int) sim.Fleet {
 type commandCost struct {
 	wall, cpu time.Duration
 	// stdout and stderr are the command's output.
-	stdout, stderr                     string
-	apiConnections, redfishConnections int
+	stdout, stderr string
+	// connections counts those to the server.
+	connections int
 }
 
 // run runs a program that must succeed, or report findings.
@@ -155,7 +177,6 @@ func (s *site) run(t testing.TB, program string, args ...string) commandCost {
 	var stdout, stderr strings.Builder
 	command := s.shell.Command(t.Context(), program, args...)
 	command.Stdout, command.Stderr = &stdout, &stderr
-	s.api.connections.Store(0)
 	s.server.connections.Store(0)
 	started := time.Now()
 	err := command.Run()
@@ -165,6 +186,6 @@ func (s *site) run(t testing.TB, program string, args ...string) commandCost {
 	}
 	return commandCost{
 		wall: wall, cpu: command.ProcessState.UserTime() + command.ProcessState.SystemTime(), stdout: stdout.String(), stderr: stderr.String(),
-		apiConnections: int(s.api.connections.Load()), redfishConnections: int(s.server.connections.Load()),
+		connections: int(s.server.connections.Load()),
 	}
 }

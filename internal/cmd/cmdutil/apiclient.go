@@ -98,26 +98,30 @@ func (c *apiClient) RESTMapper() meta.RESTMapper { return c.discovery }
 
 // Get implements [client.Reader].
 func (c *apiClient) Get(ctx context.Context, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
-	return c.checkServed(into, c.WithWatch.Get(ctx, key, into, options...), true)
+	return c.explain(into, c.WithWatch.Get(ctx, key, into, options...), true)
 }
 
 // List implements [client.Reader].
 func (c *apiClient) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
-	return c.checkServed(into, c.WithWatch.List(ctx, into, options...), true)
+	return c.explain(into, c.WithWatch.List(ctx, into, options...), true)
 }
 
 // Create implements [client.Writer].
 func (c *apiClient) Create(ctx context.Context, object client.Object, options ...client.CreateOption) error {
-	return c.checkServed(object, c.WithWatch.Create(ctx, object, options...), false)
+	return c.explain(object, c.WithWatch.Create(ctx, object, options...), false)
 }
 
 // Patch implements [client.Writer].
 func (c *apiClient) Patch(ctx context.Context, object client.Object, patch client.Patch, options ...client.PatchOption) error {
-	return c.checkServed(object, c.WithWatch.Patch(ctx, object, patch, options...), false)
+	return c.explain(object, c.WithWatch.Patch(ctx, object, patch, options...), false)
 }
 
-// checkServed replaces the error of a request with that of discovery, if the cluster does not have the object's kind.
-func (c *apiClient) checkServed(object runtime.Object, err error, isRead bool) error {
+// explain returns what discovery would have said before the request: that the credentials are wrong, or that the cluster
+// does not have the object's kind.
+func (c *apiClient) explain(object runtime.Object, err error, isRead bool) error {
+	if isRead && apierrors.IsUnauthorized(err) { // the API server's message is only that word
+		return apierrors.NewUnauthorized("the API server does not accept your credentials")
+	}
 	isDenied := apierrors.IsForbidden(err)
 	if !isDenied && !isUnknownPath(err) {
 		return err

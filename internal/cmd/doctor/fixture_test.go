@@ -254,7 +254,9 @@ func (c *cluster) review(r *authorizationv1.SubjectAccessReview) {
 
 var (
 	// The fake client adds kinds to its scheme, so tests that share it cannot run in parallel.
-	scheme       = hosting.Scheme()
+	scheme = hosting.Scheme()
+	// fixedScheme can be read while another request adds a kind to scheme.
+	fixedScheme  = hosting.Scheme()
 	errForbidden = apierrors.NewForbidden(schema.GroupResource{Resource: "things"}, "", errors.New("not for you"))
 )
 
@@ -269,7 +271,7 @@ func (c *cluster) client(t *testing.T) client.Client {
 		}
 	}
 	failure := func(o runtime.Object) error {
-		return c.fail[strings.TrimSuffix(must(apiutil.GVKForObject(o, scheme)).Kind, "List")]
+		return c.fail[strings.TrimSuffix(must(apiutil.GVKForObject(o, fixedScheme)).Kind, "List")]
 	}
 	return readOnly{b.WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, inner client.WithWatch, key client.ObjectKey, o client.Object, _ ...client.GetOption) error {
