@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/streaming/pkg/httpstream"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -27,15 +28,22 @@ type conn struct {
 
 // newConn opens the pair of streams that make up a forwarded connection. The tunnel is closed when either side ends it.
 func newConn(tunnel httpstream.Connection, port int32) (net.Conn, error) {
-	reports, err := tunnel.CreateStream(streamHeader(corev1.StreamTypeError, port))
+	// Each stream takes a round trip to open. The kubelet pairs them by their request ID, in whichever order they arrive.
+	var reports, data httpstream.Stream
+	err := parallel.Do(
+		func() (err error) {
+			reports, err = tunnel.CreateStream(streamHeader(corev1.StreamTypeError, port))
+			return err
+		},
+		func() (err error) {
+			data, err = tunnel.CreateStream(streamHeader(corev1.StreamTypeData, port))
+			return err
+		},
+	)
 	if err != nil {
 		return nil, err
 	}
 	_ = reports.Close() // only for writing
-	data, err := tunnel.CreateStream(streamHeader(corev1.StreamTypeData, port))
-	if err != nil {
-		return nil, err
-	}
 	near, far := net.Pipe()
 	c := &conn{Conn: near}
 	go func() {
