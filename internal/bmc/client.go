@@ -67,7 +67,12 @@ func (c *Client) CloseIdleConnections() { c.transport.CloseIdleConnections() }
 func (c *Client) Service() Service { return c.service }
 
 // Transport sends requests over the client's connections, without its login.
-func (c *Client) Transport() http.RoundTripper { return trace.Transport(c.transport) }
+func (c *Client) Transport() http.RoundTripper {
+	if c.pool != nil {
+		return trace.Transport(c.pool)
+	}
+	return trace.Transport(c.transport)
+}
 
 // Get is [Client.Send] for a GET.
 func (c *Client) Get(ctx context.Context, path string, into any) error {

@@ -22,6 +22,9 @@ const (
 
 // Pool is the connection that the clients of many VMs share, whatever their logins. It has at most [parallel.Limit]
 // requests in flight, and further ones wait their turn.
+//
+// If its first request cannot connect, all others get that error. The address is then probably wrong, and a timeout for
+// each turn would add up to many minutes. Once it has connected, it outlasts outages.
 type Pool struct {
 	service   Service
 	transport *http.Transport
@@ -32,6 +35,8 @@ type Pool struct {
 	isDialing  atomic.Bool
 	dialed     chan struct{}
 	markDialed func()
+	// unreachable is set before dialed is closed.
+	unreachable atomic.Pointer[error]
 }
 
 // NewPool makes no request.
@@ -55,7 +60,7 @@ func (p *Pool) Client(authorization string) *Client {
 // Close ends the connections that are not in use.
 func (p *Pool) Close() { p.transport.CloseIdleConnections() }
 
-// reservationKey marks a context that holds a slot of the pool.
+// reservationKey marks a context that holds a slot of the pool. Its value is true for the request that dials.
 type reservationKey struct{ pool *Pool }
 
 // Reserve waits for the client's turn, or until ctx ends. Until release is called, the requests that use the returned
@@ -70,8 +75,9 @@ func (c *Client) Reserve(ctx context.Context) (_ context.Context, release func()
 	case <-ctx.Done():
 		return ctx, func() {}
 	}
-	ctx = context.WithValue(ctx, reservationKey{p}, true)
-	if p.isDialing.CompareAndSwap(false, true) {
+	isFirst := p.isDialing.CompareAndSwap(false, true)
+	ctx = context.WithValue(ctx, reservationKey{p}, isFirst)
+	if isFirst {
 		hooks := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { p.markDialed() }}
 		return httptrace.WithClientTrace(ctx, hooks), func() { p.markDialed(); <-p.slots }
 	}
@@ -80,4 +86,20 @@ func (c *Client) Reserve(ctx context.Context) (_ context.Context, release func()
 	case <-ctx.Done():
 	}
 	return ctx, func() { <-p.slots }
+}
+
+// RoundTrip sends a request that has a reservation.
+func (p *Pool) RoundTrip(r *http.Request) (*http.Response, error) {
+	if err := p.unreachable.Load(); err != nil {
+		return nil, *err
+	}
+	response, err := p.transport.RoundTrip(r)
+	select {
+	case <-p.dialed:
+	default:
+		if isFirst, _ := r.Context().Value(reservationKey{p}).(bool); isFirst && err != nil {
+			p.unreachable.Store(&err)
+		}
+	}
+	return response, err
 }

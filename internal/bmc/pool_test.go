@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -48,11 +49,25 @@ func unreachablePool() *Pool {
 	return NewPool("https://bmc.example.test", Transport{Dial: func(context.Context, string, string) (net.Conn, error) { return nil, errUnreachable }})
 }
 
-func TestPoolDoesNotHoldRequestsBackAfterAFailedDial(t *testing.T) {
-	pool := unreachablePool()
-	for range parallel.Limit + 1 {
-		require.ErrorIs(t, pool.Client("").Get(t.Context(), ServiceRoot, nil), errUnreachable)
-	}
+func TestServerThatNeverAnswersCostsOneTimeoutForAllVMs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		silent := make(chan struct{})
+		defer close(silent)
+		pool := NewPool("https://bmc.example.test", Transport{Dial: func(context.Context, string, string) (net.Conn, error) {
+			<-silent
+			return nil, errUnreachable
+		}})
+		started := time.Now()
+		failures := make([]error, 3*parallel.Limit)
+		_ = parallel.Each(failures, func(i int, _ error) error {
+			failures[i] = pool.Client("").Get(t.Context(), ServiceRoot, nil)
+			return nil
+		})
+		require.Equal(t, requestTimeout, time.Since(started))
+		for _, err := range failures {
+			require.ErrorIs(t, err, context.DeadlineExceeded)
+		}
+	})
 }
 
 func TestRequestBeyondTheLimitWaitsForItsTurnOrItsContext(t *testing.T) {

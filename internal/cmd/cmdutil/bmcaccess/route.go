@@ -231,6 +231,7 @@ func (r *route) probe(ctx context.Context) error {
 	err := r.pool.Client("").Get(ctx, bmc.ServiceRoot, &struct{}{})
 	if err != nil {
 		r.pool.Close()
+		r.pool = nil // a route that is used anyway gets the longer timeout of a request
 	}
 	if failure, ok := errors.AsType[*url.Error](err); ok {
 		return failure.Err // the caller names the route
