@@ -130,10 +130,10 @@ func listShared(ctx context.Context, all []*Access) (map[client.ObjectKey]*Summa
 	if all[0].Login.IsSharedAndRejected(err) {
 		return nil, err
 	}
-	listed := map[client.ObjectKey]*Summary{}
-	if err != nil { // each VM's own request gives the cause, if it fails too
-		return listed, nil
+	if err != nil {
+		return nil, nil //nolint:nilerr // each VM's own request gives the cause, if it fails too
 	}
+	listed := map[client.ObjectKey]*Summary{}
 	for _, s := range collection.Members {
 		if s != nil {
 			listed[client.ObjectKey{Namespace: s.Oem.KubeVirt.Namespace, Name: s.Oem.KubeVirt.Name}] = s
