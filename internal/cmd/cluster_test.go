@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,7 +61,10 @@ func TestChangingCommandsNameTheClusterBeforeAnyRequest(t *testing.T) {
 	} {
 		t.Run(line, func(t *testing.T) {
 			var before []string
+			var mu sync.Mutex
 			runUntilRequest(t, line, func(_ context.Context, _, stderr string) error {
+				mu.Lock()
+				defer mu.Unlock()
 				before = append(before, stderr)
 				return errors.New("refused")
 			})
