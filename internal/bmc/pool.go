@@ -29,6 +29,7 @@ type Pool struct {
 	service   Service
 	transport *http.Transport
 	slots     chan struct{}
+	pollTurns chan struct{}
 
 	// The first request dials, and the others wait for dialed. They would otherwise open a connection each, because
 	// net/http cannot know yet that the server speaks HTTP/2.
@@ -41,7 +42,10 @@ type Pool struct {
 
 // NewPool makes no request.
 func NewPool(service Service, t Transport) *Pool {
-	p := &Pool{service: service, slots: make(chan struct{}, parallel.Limit), dialed: make(chan struct{})}
+	p := &Pool{
+		service: service, dialed: make(chan struct{}),
+		slots: make(chan struct{}, parallel.Limit), pollTurns: make(chan struct{}, parallel.Limit),
+	}
 	p.markDialed = sync.OnceFunc(func() { close(p.dialed) })
 	p.transport = &http.Transport{
 		TLSClientConfig: t.TLS.Clone(), // net/http adds HTTP/2 to it, which a WebSocket cannot use
@@ -86,6 +90,17 @@ func (c *Client) Reserve(ctx context.Context) (_ context.Context, release func()
 	case <-ctx.Done():
 	}
 	return ctx, func() { <-p.slots }
+}
+
+// AwaitPollTurn waits until fewer than [parallel.Limit] of the pool's clients have a turn, or until ctx ends. Clients get
+// their turns in the order in which they have asked. The client must be one of a pool.
+func (c *Client) AwaitPollTurn(ctx context.Context) (end func()) {
+	select {
+	case c.pool.pollTurns <- struct{}{}:
+		return func() { <-c.pool.pollTurns }
+	case <-ctx.Done():
+		return func() {}
+	}
 }
 
 // RoundTrip sends a request that has a reservation.

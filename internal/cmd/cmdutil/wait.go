@@ -23,8 +23,6 @@ import (
 type Wait struct {
 	// Interval separates the attempts.
 	Interval time.Duration
-	// DelayFirst puts an interval before the first attempt too.
-	DelayFirst bool
 	// FailFast gives up if the first attempt gets no response or is denied. Set it for a command's first contact with a
 	// server, when a wrong address or a missing permission is more likely than an outage.
 	FailFast bool
@@ -43,7 +41,7 @@ func (w Wait) Until(ctx context.Context, step func(context.Context) (done bool, 
 	var failure error
 	var deniedSince time.Time
 	for first := true; ; first = false {
-		if (!first || w.DelayFirst) && Sleep(ctx, w.Interval) != nil {
+		if !first && Sleep(ctx, w.Interval) != nil {
 			return stopped(ctx, failure)
 		}
 		done, err := step(ctx)

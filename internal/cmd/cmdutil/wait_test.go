@@ -74,7 +74,6 @@ func TestWaitRetriesOnlyTransientErrors(t *testing.T) {
 		elapsed time.Duration
 	}{
 		"at once":             {results: []error{nil}},
-		"delayed":             {wait: Wait{DelayFirst: true}, results: []error{nil}, elapsed: time.Second},
 		"outage":              {results: []error{errUnavailable, errUnavailable, nil}, lines: []string{"retrying: restarting"}, elapsed: 2 * time.Second},
 		"conflict":            {results: []error{errConflict, nil}, elapsed: time.Second},
 		"no permission":       {wait: Wait{FailFast: true}, results: []error{errDenied}, want: errDenied.Error()},

@@ -9,7 +9,6 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -156,14 +155,8 @@ func (b *bootOperation) describeStart(state risk.ImageBootState) string {
 // awaitFirmware returns the last state that it has read. It fails only if the firmware has passed over the image, or the VM
 // has been recreated.
 func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState, error) {
-	ctx, cancel := context.WithTimeout(ctx, firmwareTimeout)
-	defer cancel()
 	var boot risk.ImageBoot
-	err := cmdutil.Wait{Interval: pollInterval, Report: b.report}.Until(ctx, func(ctx context.Context) (bool, error) {
-		system, err := b.getSystem(ctx)
-		if err != nil {
-			return false, err
-		}
+	err := b.pollFor(ctx, firmwareTimeout, b.judgeSystem(func(system computerSystem) (bool, error) {
 		if b.predatesStart(system) {
 			return false, nil
 		}
@@ -171,7 +164,7 @@ func (b *bootOperation) awaitFirmware(ctx context.Context) (risk.ImageBootState,
 			b.report("waiting for the firmware")
 		}
 		return boot.State != risk.ImagePending, nil
-	})
+	}))
 	if errors.Is(err, bmcaccess.ErrOtherVM) {
 		return "", err
 	}

@@ -127,6 +127,7 @@ func (b *bootOperation) checkRepeatable(ctx context.Context) error {
 
 // waitForTask relies on the monitor responding with the task only while that runs.
 func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
+	awaitReplicas(ctx)
 	return b.poll(ctx, func(ctx context.Context) (bool, error) {
 		var task actionResult
 		if err := b.client.Get(ctx, monitor, &task); err != nil {

@@ -61,13 +61,12 @@ var cancellationTimeout = 30 * time.Second
 
 // confirmCancellation fails if the boot goes on, or if the eject came too late.
 func (e *ejectOperation) confirmCancellation(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, cancellationTimeout)
-	defer cancel()
+	awaitReplicas(ctx)
 	var after computerSystem
-	err := e.pollSystem(ctx, func(system computerSystem) (bool, error) {
+	err := e.pollFor(ctx, cancellationTimeout, e.judgeSystem(func(system computerSystem) (bool, error) {
 		after = system
 		return !system.Oem.KubeVirt.Has(risk.BootPending), nil
-	})
+	}))
 	if err != nil {
 		return fmt.Errorf("the boot from an ISO is still pending; cancel it in the web UI or with `power off`: %w", err)
 	}

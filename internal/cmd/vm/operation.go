@@ -9,15 +9,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
-
-// pollInterval is the delay before each poll, which lets all replicas see a change. Tests lower it.
-var pollInterval = time.Second
 
 // ErrChecksFailed is returned before the first change to a VM.
 var ErrChecksFailed = errors.New("nothing was changed; checks failed")
@@ -177,22 +173,6 @@ func (t *tracker) reportWarnings(response actionResult) {
 			t.warn(m.Message, "")
 		}
 	}
-}
-
-// poll calls isDone after each interval, until that is true or fails.
-func (t *tracker) poll(ctx context.Context, isDone func(context.Context) (bool, error)) error {
-	return cmdutil.Wait{Interval: pollInterval, DelayFirst: true, Report: t.report}.Until(ctx, isDone)
-}
-
-// pollSystem reads the system after each interval, until judge is done with it or fails.
-func (t *tracker) pollSystem(ctx context.Context, judge func(computerSystem) (done bool, err error)) error {
-	return t.poll(ctx, func(ctx context.Context) (bool, error) {
-		system, err := t.getSystem(ctx)
-		if err != nil {
-			return false, err
-		}
-		return judge(system)
-	})
 }
 
 // showsPreviousGuest reports whether the system's guest is one that a restart ends. A VMI that was still starting may be the

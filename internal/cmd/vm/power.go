@@ -65,7 +65,8 @@ func (r *resetOperation) run(ctx context.Context) error {
 }
 
 func (r *resetOperation) wait(ctx context.Context) error {
-	return r.pollSystem(ctx, func(system computerSystem) (bool, error) {
+	awaitReplicas(ctx)
+	return r.poll(ctx, r.judgeSystem(func(system computerSystem) (bool, error) {
 		if r.hasTakenEffect(system) {
 			r.report(string(system.PowerState))
 			return true, nil
@@ -75,7 +76,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 		}
 		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
 		return false, nil
-	})
+	}))
 }
 
 func (r *resetOperation) hasTakenEffect(system computerSystem) bool {
