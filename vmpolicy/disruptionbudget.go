@@ -38,9 +38,7 @@ func (p *controlPlane) checkPDBs() (findings []Finding) {
 	}
 	for i, b := range all {
 		problems := append(b.checkLimits(p), b.checkSelector(p)...)
-		for _, other := range all[:i] {
-			problems = append(problems, b.checkOverlap(other)...)
-		}
+		problems = append(problems, b.checkOverlap(all[:i])...)
 		for _, problem := range problems {
 			findings = append(findings, problem.finding(KindBudget, b.Namespace, b.Name))
 		}
@@ -164,19 +162,17 @@ func (b pdb) nonMemberNames(p *controlPlane) string {
 	return joinFirstNames(names(first), b.nonMembers)
 }
 
-func (b pdb) checkOverlap(other pdb) []problem {
-	var both []*member
-	for _, m := range b.covered {
-		if slices.Contains(other.covered, m) {
-			both = append(both, m)
+// checkOverlap names only the first of the others that shares a member, because many copies of a PDB have far more pairs.
+func (b pdb) checkOverlap(others []pdb) []problem {
+	for _, other := range others {
+		both := slices.DeleteFunc(slices.Clone(b.covered), func(m *member) bool { return !slices.Contains(other.covered, m) })
+		if len(both) > 0 {
+			return []problem{{RuleDisruptionBudget,
+				fmt.Sprintf("It selects %s, as does PodDisruptionBudget %s: with two PDBs every eviction fails.", joinNames(names(both)), other.Name),
+				"delete one of the two"}}
 		}
 	}
-	if len(both) == 0 {
-		return nil
-	}
-	return []problem{{RuleDisruptionBudget,
-		fmt.Sprintf("It selects %s, as does PodDisruptionBudget %s: with two PDBs every eviction fails.", joinNames(names(both)), other.Name),
-		"delete one of the two"}}
+	return nil
 }
 
 // labels returns the labels that select the members' pods.

@@ -110,6 +110,22 @@ func TestFindingsNameTenOfManyOtherVMs(t *testing.T) {
 	}
 }
 
+func TestOverlappingPDBsAreReportedOnceEachAndNotInPairs(t *testing.T) {
+	const planes = 12
+	in := manyControlPlanes(t, planes, func(in *vmpolicy.Inventory) {
+		for i := range in.Budgets {
+			in.Budgets[i].Spec.Selector = &metav1.LabelSelector{}
+		}
+	})
+	overlaps := 0
+	for _, f := range vmpolicy.Audit(in, vmpolicy.Options{}).Findings {
+		if strings.Contains(f.Reason, "with two PDBs every eviction fails") {
+			overlaps++
+		}
+	}
+	require.Equal(t, planes*(planes-1), overlaps, "for each control plane, every PDB but the first")
+}
+
 func cpuTime(b *testing.B) time.Duration {
 	b.Helper()
 	var usage syscall.Rusage
