@@ -151,7 +151,7 @@ func (f *consoleFlags) attachToVM(ctx context.Context, cmd *cobra.Command, c *cm
 	}
 	client := access.NewClient()
 	defer client.CloseIdleConnections()
-	if err := access.ReadSystem(ctx, client, &struct{}{}); err != nil {
+	if err := access.ReadSystem(ctx, client, &bmcaccess.Evidence{}); err != nil {
 		return fmt.Errorf("system %s: %w", access.Address.SystemID, err)
 	}
 	return attachTerminal(ctx, cmd, client, access.Address)

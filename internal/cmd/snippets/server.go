@@ -88,7 +88,7 @@ func readSystem(ctx context.Context, access *bmcaccess.Access, settled time.Time
 	c := access.Client()
 	var refusal error
 	err := wait.PollUntilContextCancel(ctx, settleTime/10, true, func(ctx context.Context) (bool, error) {
-		refusal = access.ReadSystem(ctx, c, &struct{}{})
+		refusal = access.ReadSystem(ctx, c, &bmcaccess.Evidence{})
 		mayChange := isRefusal(refusal) && !access.Login.IsSharedAndRejected(refusal) && time.Now().Before(settled)
 		return !mayChange, nil
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
@@ -27,7 +28,7 @@ type computerSystem struct {
 	PowerState redfish.PowerState
 	Boot       bootOverride
 	Status     struct{ Conditions messages }
-	Oem        oem.Object[oem.System]
+	bmcaccess.Evidence
 }
 
 // virtualMedia holds what the commands read of the CD drive.

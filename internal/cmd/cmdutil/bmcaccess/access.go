@@ -1,9 +1,7 @@
 package bmcaccess
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -70,20 +68,11 @@ func Each(all []*Access, work func(i int, a *Access) error) error {
 
 // ReadSystem decodes the VM's ComputerSystem, or returns [ErrOtherVM]. If the VM is not exposed, the error says how to
 // change that.
-func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into any) error {
-	_, err := a.read(ctx, c, into)
-	return err
-}
-
-func (a *Access) read(ctx context.Context, c *bmc.Client, into any) (system evidence, err error) {
-	var body json.RawMessage
-	if err := c.Get(ctx, a.Address.Path(), &body); err != nil {
-		return system, a.explain(err)
+func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into System) error {
+	if err := c.Get(ctx, a.Address.Path(), into); err != nil {
+		return a.explain(err)
 	}
-	if err := cmp.Or(json.Unmarshal(body, &system), json.Unmarshal(body, into)); err != nil {
-		return system, fmt.Errorf("invalid Redfish response: %w", err)
-	}
-	return system, a.compare(system)
+	return a.compare(into.evidence())
 }
 
 func (a *Access) explain(err error) error {

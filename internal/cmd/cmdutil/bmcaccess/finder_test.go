@@ -109,7 +109,7 @@ func (w *world) readSystem(t *testing.T) (reported string, err error) {
 	if err != nil {
 		return reported, err
 	}
-	return reported, access.ReadSystem(t.Context(), access.NewClient(), &struct{}{})
+	return reported, access.ReadSystem(t.Context(), access.NewClient(), &Evidence{})
 }
 
 func (w *world) find(t *testing.T) (*Access, error) {

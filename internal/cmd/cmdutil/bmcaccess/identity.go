@@ -20,15 +20,20 @@ var (
 	ErrReadOnly = errors.New("no change is sent to this server")
 )
 
-// evidence is the part of a ComputerSystem that says which VM it is, and what a change would do. A copy of a VM keeps all
+// Evidence is the part of a ComputerSystem that says which VM it is, and what a change would do. A copy of a VM keeps all
 // but the UID, also its firmware UUID.
-type evidence struct {
+type Evidence struct {
 	Oem oem.Object[oem.System]
 }
 
+// System is a pointer to an [Evidence], or to a struct that embeds one beside other properties of a ComputerSystem.
+type System interface{ evidence() *Evidence }
+
+func (e *Evidence) evidence() *Evidence { return e }
+
 // checkComplete is the one home of the rule that nothing is changed through a server that does not publish risks. A
 // missing list is not an empty one, and no consent can cover risks that are unknown.
-func (e *evidence) checkComplete() error {
+func (e *Evidence) checkComplete() error {
 	var missing string
 	switch vm := &e.Oem.KubeVirt; {
 	case vm.Risks == nil:
@@ -44,7 +49,7 @@ func (e *evidence) checkComplete() error {
 }
 
 // compare fails if the system is known to be another VM.
-func (a *Access) compare(system evidence) error {
+func (a *Access) compare(system *Evidence) error {
 	vm := system.Oem.KubeVirt
 	// A server may take the ID for a bare name, and another VM may have the name NAMESPACE.NAME.
 	hasOtherName := vm.Namespace != a.target.VM.Namespace || vm.Name != a.target.VM.Name
@@ -60,17 +65,16 @@ func (a *Access) compare(system evidence) error {
 
 // ReadForChange is [Access.ReadSystem] for a system that a change is decided on. It returns [ErrReadOnly] unless that is
 // known to be the selected VM, and has its risks.
-func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into any) error {
-	system, err := a.read(ctx, c, into)
-	if err != nil {
+func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into System) error {
+	if err := a.ReadSystem(ctx, c, into); err != nil {
 		return err
 	}
-	return system.checkComplete()
+	return into.evidence().checkComplete()
 }
 
 // Verify fails if [Access.ReadForChange] does. The client of [Access.Client] calls it before each change.
 func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
-	return a.ReadForChange(ctx, c, &struct{}{})
+	return a.ReadForChange(ctx, c, &Evidence{})
 }
 
 // VerifyAddress is [Access.Verify] for an address that other clients will use. c is a client of that address.
@@ -81,7 +85,7 @@ func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmc.Cl
 
 // VerifyServer is [Access.Verify] when no VM is selected. It judges the server by its first system, if it shows any.
 func VerifyServer(ctx context.Context, c *bmc.Client) error {
-	var page struct{ Members []evidence }
+	var page struct{ Members []Evidence }
 	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", 1, url.Values{"$top": {"1"}}, &page); err != nil {
 		return err
 	}

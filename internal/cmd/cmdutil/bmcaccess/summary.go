@@ -14,7 +14,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // Summary is what a table shows of a ComputerSystem and its drives.
@@ -29,8 +28,8 @@ type Summary struct {
 		Conditions []struct{ Severity, Message, Resolution string }
 	}
 	Boot struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
-	// Oem has only the properties in [summaryProperties].
-	Oem          oem.Object[oem.System]
+	// Evidence has only the properties in [summaryProperties].
+	Evidence
 	VirtualMedia struct{ Members []Drive }
 }
 
@@ -70,7 +69,7 @@ func (a *Access) readSummary(ctx context.Context) (s Summary) {
 	if err := a.Client().GetExpanded(ctx, a.Address.Path(), 2, query, &s); err != nil {
 		return Summary{Err: a.explain(err)}
 	}
-	if s.Err = a.compare(evidence{s.Oem}); s.Err == nil && !s.isComplete() {
+	if s.Err = a.compare(&s.Evidence); s.Err == nil && !s.isComplete() {
 		s.Err = errors.New("the server's response lacks the drives")
 	}
 	return s
@@ -104,7 +103,7 @@ func ListSummaries(ctx context.Context, all []*Access) ([]Summary, error) {
 func (a *Access) isSettledBy(s *Summary) bool {
 	vm := a.target.VM
 	hasNoVMI := vm.ResourceVersion != "" && !vm.Status.Created
-	return s.isComplete() && (s.PowerState != "Off" || hasNoVMI) && a.compare(evidence{s.Oem}) == nil
+	return s.isComplete() && (s.PowerState != "Off" || hasNoVMI) && a.compare(&s.Evidence) == nil
 }
 
 // listedPerWanted bounds the collection, so that a selection from a huge fleet stays cheap.
