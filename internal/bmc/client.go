@@ -36,6 +36,8 @@ type Transport struct {
 	TLS   *tls.Config
 	Proxy func(*http.Request) (*url.URL, error)
 	Dial  func(ctx context.Context, network, address string) (net.Conn, error)
+	// Explain, if set, gets the error of a request that had no response, and may wrap it with the user's remedy.
+	Explain func(error) error
 }
 
 // Client sends Redfish requests to one server. It follows no redirect: its credentials must reach no other host, and a
@@ -50,6 +52,7 @@ type Client struct {
 	authorization string
 	sessionToken  string
 	transport     *http.Transport
+	explain       func(error) error
 	// pool is nil if the client has connections of its own.
 	pool *Pool
 }
@@ -57,7 +60,7 @@ type Client struct {
 // NewClient returns a client with connections of its own. It makes no request. authorization is the value of that header, or empty.
 func NewClient(service Service, authorization string, t Transport) *Client {
 	transport := &http.Transport{TLSClientConfig: t.TLS, Proxy: t.Proxy, DialContext: t.Dial, MaxIdleConnsPerHost: browserConnections}
-	return &Client{service: service, authorization: authorization, transport: transport}
+	return &Client{service: service, authorization: authorization, transport: transport, explain: t.Explain}
 }
 
 // CloseIdleConnections ends the connections that the client keeps so that its requests reach the same replica.
@@ -124,7 +127,7 @@ func (c *Client) send(ctx context.Context, method string, target *url.URL, body,
 	withoutQuery := c.service.URL(target.Path).String()
 	response, err := c.Transport().RoundTrip(request)
 	if err != nil {
-		return nil, &url.Error{Op: method, URL: withoutQuery, Err: err}
+		return nil, c.noResponse(method, withoutQuery, err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode >= http.StatusMultipleChoices {
@@ -142,6 +145,13 @@ func (c *Client) send(ctx context.Context, method string, target *url.URL, body,
 		return nil, &url.Error{Op: method, URL: withoutQuery, Err: fmt.Errorf("invalid Redfish response: %w", err)}
 	}
 	return response.Header, nil
+}
+
+func (c *Client) noResponse(method, target string, cause error) error {
+	if c.explain != nil {
+		cause = c.explain(cause)
+	}
+	return &url.Error{Op: method, URL: target, Err: cause}
 }
 
 func (c *Client) newRequest(ctx context.Context, method string, target *url.URL, body any) (*http.Request, error) {
@@ -196,7 +206,7 @@ func (c *Client) DialWebSocket(ctx context.Context, path, uri string) (*websocke
 		return nil, c.statusError(response)
 	}
 	if err != nil {
-		return nil, &url.Error{Op: http.MethodGet, URL: target.String(), Err: err}
+		return nil, c.noResponse(http.MethodGet, target.String(), err)
 	}
 	return conn, nil
 }

@@ -28,6 +28,7 @@ const (
 type Pool struct {
 	service   Service
 	transport *http.Transport
+	explain   func(error) error
 	slots     chan struct{}
 	pollTurns chan struct{}
 
@@ -43,7 +44,7 @@ type Pool struct {
 // NewPool makes no request.
 func NewPool(service Service, t Transport) *Pool {
 	p := &Pool{
-		service: service, dialed: make(chan struct{}),
+		service: service, explain: t.Explain, dialed: make(chan struct{}),
 		slots: make(chan struct{}, parallel.Limit), pollTurns: make(chan struct{}, parallel.Limit),
 	}
 	p.markDialed = sync.OnceFunc(func() { close(p.dialed) })
@@ -58,7 +59,7 @@ func NewPool(service Service, t Transport) *Pool {
 
 // Client is [NewClient] on the pool's connection. It is for short requests, and not for streams or WebSockets.
 func (p *Pool) Client(authorization string) *Client {
-	return &Client{service: p.service, authorization: authorization, transport: p.transport, pool: p}
+	return &Client{service: p.service, authorization: authorization, transport: p.transport, explain: p.explain, pool: p}
 }
 
 // Close ends the connections that are not in use.

@@ -55,6 +55,7 @@ func (f *BMCFlags) Validate(factory Factory, cmd *cobra.Command) (err error) {
 		return err
 	}
 	f.Transport = factory.BMCTransport(config)
+	f.Transport.Explain = f.tls.explain
 	return f.Login.load(factory, cmd.InOrStdin())
 }
 
@@ -78,7 +79,7 @@ func (f *BMCFlags) namesServerAndLogin() bool { return f.URL != "" && f.Login.Is
 
 // WarnOfOtherCluster is for a command that has failed or found nothing, perhaps because the user forgot the kubeconfig.
 func (f *BMCFlags) WarnOfOtherCluster(cmd *cobra.Command, c *Connection) {
-	if f.namesServerAndLogin() && c.Client != nil && !f.finder.HasMatch() {
+	if f.namesServerAndLogin() && c.Client != nil && f.finder.MayBeOtherCluster() {
 		Warn(cmd, fmt.Sprintf("the command has looked for the VMs in your kubeconfig's cluster %s; to ask only the server, set $%s instead of --bmc-url",
 			&c.Cluster, URLVariable))
 	}
@@ -91,9 +92,6 @@ func (f *BMCFlags) Explain(err error) error {
 	}
 	if f.Login.usesVariable && bmc.HasStatus(err, http.StatusUnauthorized) {
 		return fmt.Errorf("%w (the password came from $%s)", err, PasswordVariable)
-	}
-	if f.tls.usesVariable && bmc.IsUntrusted(err) {
-		return fmt.Errorf("%w (the CAs came from $%s)", err, CAFileVariable)
 	}
 	return err
 }

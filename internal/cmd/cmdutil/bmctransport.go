@@ -95,15 +95,24 @@ func (f *TLSFlags) Config() (*tls.Config, error) {
 	return config, nil
 }
 
-// ExplainTLSError adds the flags of [TLSFlags] that can fix a failed handshake. It returns other errors as they are.
-func ExplainTLSError(err error) error {
-	if bmc.IsUntrusted(err) {
-		return fmt.Errorf("%w (the server's certificate is self-signed by default: trust it with --ca-file, or skip the check with --insecure)", err)
+// explain adds the remedy for a failed handshake. It returns other errors as they are.
+func (f *TLSFlags) explain(err error) error {
+	var hint string
+	switch {
+	case bmc.IsForAnotherName(err):
+		hint = bmc.FixCertificateName
+	case bmc.IsUntrusted(err) && f.usesVariable:
+		hint = "the CAs came from $" + CAFileVariable
+	case bmc.IsUntrusted(err) && f.caFile != "":
+		hint = "the CAs came from --ca-file " + f.caFile
+	case bmc.IsUntrusted(err):
+		hint = "the server's certificate is self-signed by default: trust it with --ca-file, or skip the check with --insecure"
+	case bmc.IsHandshakeRefused(err):
+		hint = "if the server requires a client certificate, see --client-cert and --client-key"
+	default:
+		return err
 	}
-	if bmc.IsHandshakeRefused(err) {
-		return fmt.Errorf("%w (if the server requires a client certificate, see --client-cert and --client-key)", err)
-	}
-	return err
+	return fmt.Errorf("%w (%s)", err, hint)
 }
 
 // ClientCertificateFlags names the key pair for a BMC with server.tls.client_ca_file.

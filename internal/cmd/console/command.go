@@ -63,9 +63,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}}).RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if f.vms.IsSet() {
-			return cmdutil.ExplainTLSError(withCluster(cmd, args))
+			return withCluster(cmd, args)
 		}
-		return cmdutil.ExplainTLSError(f.bmc.Explain(f.attachToSystem(cmd.Context(), cmd)))
+		return f.bmc.Explain(f.attachToSystem(cmd.Context(), cmd))
 	}
 	return cmd
 }

@@ -56,7 +56,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddOutputFlag(cmd, &f.output, cmdutil.Wide, cmdutil.Name)
 	f.bmc.AddTo(cmd)
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Namespace: f.scope, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
+		return f.run(ctx, cmd, c)
 	}})
 }
 

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
@@ -95,12 +94,12 @@ func (b targetBMC) readForChange(ctx context.Context) (system computerSystem, er
 	return system, explainConnection(err)
 }
 
-// explainConnection names the flags that can fix a failure to connect.
+// explainConnection names the flag that can fix a failure to connect.
 func explainConnection(err error) error {
 	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
 		return fmt.Errorf("%w (see --bmc-url)", err)
 	}
-	return cmdutil.ExplainTLSError(err)
+	return err
 }
 
 func (b targetBMC) systemPath() string { return b.access.Address.Path() }

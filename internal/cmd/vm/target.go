@@ -90,7 +90,7 @@ func readTargets(ctx context.Context, finder *bmcaccess.Finder, selected []bmcac
 	for _, s := range selected {
 		t := &target{Name: s.VM.Name, VM: s.VM}
 		if t.access, err = finder.Find(ctx, s); err != nil {
-			return nil, fmt.Errorf("VM %s: %w", t.Name, cmdutil.ExplainTLSError(err))
+			return nil, fmt.Errorf("VM %s: %w", t.Name, err)
 		}
 		all = append(all, t)
 	}

@@ -122,9 +122,6 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 		return nil, err
 	}
 	selected, err := f.selectVMs(ctx, cmd, c, finder)
-	if c.Client == nil {
-		err = cmdutil.ExplainTLSError(err)
-	}
 	if err != nil {
 		return nil, err
 	}

@@ -63,7 +63,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmd.Flags().Uint16Var(&f.port, "port", 0, "Listen on this `PORT` of 127.0.0.1. The default is any free port.")
 	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "Print the link, but do not open a browser.")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
-		return cmdutil.ExplainTLSError(f.run(ctx, cmd, c))
+		return f.run(ctx, cmd, c)
 	}})
 }
 

@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/labels"
 
@@ -30,8 +29,8 @@ type Access struct {
 	target Target
 	// server is nil if the installation is unknown.
 	server *server
-	// matched is that of the finder.
-	matched *atomic.Bool
+	// outcomes are those of the finder.
+	outcomes *outcomes
 }
 
 // Client returns a client on the connection that the finder's VMs share. It sends a change only after [Access.Verify],
@@ -77,16 +76,15 @@ func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into System) err
 
 func (a *Access) explain(err error) error {
 	refusal, ok := errors.AsType[*bmc.StatusError](err)
-	switch {
-	case !ok:
-		return err
-	case refusal.Status == http.StatusNotFound && refusal.MessageKey != "":
+	if isHidden := ok && refusal.Status == http.StatusNotFound && refusal.MessageKey != ""; isHidden {
 		return a.notExposed()
-	case refusal.Status == http.StatusUnauthorized && a.Login.origin == own && a.target.Plane == nil:
-		return fmt.Errorf("%w (a VM's own Secret works only if the server may read it and exposes the VM; %s)", err, a.exposureHint())
-	default:
-		return err
 	}
+	a.outcomes.hasFailure.Store(true)
+	usesPlainVMsSecret := a.Login.origin == own && a.target.Plane == nil
+	if usesPlainVMsSecret && bmc.HasStatus(err, http.StatusUnauthorized) {
+		return fmt.Errorf("%w (a VM's own Secret works only if the server may read it and exposes the VM; %s)", err, a.exposureHint())
+	}
+	return err
 }
 
 func (a *Access) notExposed() error { return fmt.Errorf("%w; %s", ErrNotExposed, a.exposureHint()) }

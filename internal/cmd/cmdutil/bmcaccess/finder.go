@@ -50,7 +50,15 @@ type Finder struct {
 	sharedErr error
 	routes    map[routeKey]chosenRoute
 	reported  map[string]bool
-	matched   atomic.Bool
+	outcomes  outcomes
+}
+
+// outcomes records how the reads of the selected VMs have ended.
+type outcomes struct {
+	// hasMatch is true once the server has shown one of them.
+	hasMatch atomic.Bool
+	// hasFailure is true once a read has failed without saying anything about its VM, as with a wrong password.
+	hasFailure atomic.Bool
 }
 
 type dialFunc = func(ctx context.Context, network, address string) (net.Conn, error)
@@ -113,12 +121,14 @@ func (f *Finder) Find(ctx context.Context, t Target) (*Access, error) {
 	return &Access{
 		Address:   bmc.AddressOf(r.service, t.VM.Namespace, t.VM.Name),
 		Published: cmp.Or(published, bmc.AddressOf(cmp.Or(r.published, r.service), t.VM.Namespace, t.VM.Name).String()),
-		Login:     login, route: r, target: t, server: f.server, matched: &f.matched,
+		Login:     login, route: r, target: t, server: f.server, outcomes: &f.outcomes,
 	}, nil
 }
 
-// HasMatch reports whether the server has shown any of the selected VMs. f may be nil.
-func (f *Finder) HasMatch() bool { return f != nil && f.matched.Load() }
+// MayBeOtherCluster reports whether the server has shown none of the selected VMs, and no failure explains that. f may be nil.
+func (f *Finder) MayBeOtherCluster() bool {
+	return f == nil || !f.outcomes.hasMatch.Load() && !f.outcomes.hasFailure.Load()
+}
 
 // Connect returns a client for the server as a whole, with connections of its own.
 func (f *Finder) Connect(ctx context.Context) (*bmc.Client, error) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"sync/atomic"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -59,7 +58,7 @@ func (a *Access) compare(system *Evidence) error {
 	if vm.UID != "" && types.UID(vm.UID) != a.target.VM.UID {
 		return fmt.Errorf("%w: %s serves another cluster, or the VM has just been recreated", ErrOtherVM, a.Address.Service)
 	}
-	a.matched.Store(true)
+	a.outcomes.hasMatch.Store(true)
 	return nil
 }
 
@@ -79,7 +78,7 @@ func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
 
 // VerifyAddress is [Access.Verify] for an address that other clients will use. c is a client of that address.
 func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmc.Client) error {
-	a := Access{Address: address, target: t, matched: new(atomic.Bool)}
+	a := Access{Address: address, target: t, outcomes: new(outcomes)}
 	return a.Verify(ctx, c)
 }
 

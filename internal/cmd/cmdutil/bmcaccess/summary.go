@@ -127,7 +127,7 @@ func listShared(ctx context.Context, all []*Access) (map[client.ObjectKey]*Summa
 	var collection struct{ Members []*Summary }
 	err := all[0].Client().GetExpanded(ctx, bmc.ServiceRoot+"Systems", 3, query, &collection)
 	if all[0].Login.IsSharedAndRejected(err) {
-		return nil, err
+		return nil, all[0].explain(err)
 	}
 	if err != nil {
 		return nil, nil //nolint:nilerr // each VM's own request gives the cause, if it fails too
