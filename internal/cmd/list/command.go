@@ -94,7 +94,7 @@ func (f *listFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Conn
 	}
 	err = f.output.Write(cmd.OutOrStdout(), r, func(w io.Writer) error { return r.writeText(w, f.output, namespace == "") })
 	if f.output == cmdutil.Text || f.output == cmdutil.Wide {
-		r.writeProblems(cmd.ErrOrStderr(), namespace == "") // scripts that read the table get only the table
+		r.writeProblems(cmd.ErrOrStderr(), namespace == "")
 	}
 	return cmp.Or(err, failure)
 }

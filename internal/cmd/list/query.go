@@ -48,9 +48,7 @@ func (q *query) fill(system *bmcaccess.Summary) {
 	q.err = system.Err
 	q.PowerState = system.Power()
 	q.BootPending = system.Oem.KubeVirt.Has(risk.BootPending)
-	for _, c := range system.Status.Conditions {
-		q.Conditions = append(q.Conditions, condition(c))
-	}
+	q.Conditions = system.Status.Conditions
 	if boot := system.Boot; boot.BootSourceOverrideEnabled == "Once" || boot.BootSourceOverrideEnabled == "Continuous" {
 		q.BootOverride = &bootOverride{Target: boot.BootSourceOverrideTarget, Enabled: boot.BootSourceOverrideEnabled}
 	}

@@ -20,23 +20,17 @@ type report struct {
 }
 
 type row struct {
-	Namespace    string        `json:"namespace"`
-	Name         string        `json:"name"`
-	PowerState   string        `json:"powerState"`
-	BootPending  bool          `json:"bootPending,omitempty"`
-	Media        []medium      `json:"media,omitempty"`
-	BMCAddress   string        `json:"bmcAddress"`
-	Health       string        `json:"health,omitempty"`
-	Node         string        `json:"node,omitempty"`
-	ControlPlane string        `json:"controlPlane,omitempty"`
-	Conditions   []condition   `json:"conditions,omitempty"`
-	BootOverride *bootOverride `json:"bootOverride,omitempty"`
-}
-
-type condition struct {
-	Severity   string `json:"severity"`
-	Message    string `json:"message"`
-	Resolution string `json:"resolution,omitempty"`
+	Namespace    string                `json:"namespace"`
+	Name         string                `json:"name"`
+	PowerState   string                `json:"powerState"`
+	BootPending  bool                  `json:"bootPending,omitempty"`
+	Media        []medium              `json:"media,omitempty"`
+	BMCAddress   string                `json:"bmcAddress"`
+	Health       string                `json:"health,omitempty"`
+	Node         string                `json:"node,omitempty"`
+	ControlPlane string                `json:"controlPlane,omitempty"`
+	Conditions   []bmcaccess.Condition `json:"conditions,omitempty"`
+	BootOverride *bootOverride         `json:"bootOverride,omitempty"`
 }
 
 type bootOverride struct {
@@ -115,23 +109,16 @@ func (r report) writeText(w io.Writer, format cmdutil.Format, withNamespace bool
 	return table.Flush()
 }
 
-// writeProblems prints each warning or critical condition once, behind the names of the VMs that have it.
 func (r report) writeProblems(w io.Writer, withNamespace bool) {
-	var problems text.Groups
+	var problems bmcaccess.Problems
 	for _, vm := range r.VMs {
 		name := vm.Name
 		if withNamespace {
 			name = vm.Namespace + "/" + name
 		}
-		for _, c := range vm.Conditions {
-			if c.Severity != "OK" {
-				problems.Add(name, strings.TrimSpace(c.Severity+": "+c.Message+" "+c.Resolution))
-			}
-		}
+		problems.Add(name, vm.Conditions)
 	}
-	if lines := problems.Lines(); len(lines) > 0 {
-		_, _ = fmt.Fprint(w, "\n", strings.Join(lines, "\n"), "\n")
-	}
+	problems.Print(w)
 }
 
 // power follows kubectl's style for nodes, as in Ready,SchedulingDisabled.

@@ -101,7 +101,7 @@ func (f *powerFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Con
 		return err
 	}
 	if f.action == "status" {
-		return f.writeStatus(ctx, cmd.OutOrStdout(), vms)
+		return f.writeStatus(ctx, cmd, vms)
 	}
 	return f.change(ctx, cmd.OutOrStdout(), vms)
 }
@@ -144,7 +144,7 @@ func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (conse
 	return nil, errors.New(text.Printable(refusal))
 }
 
-func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets) error {
+func (f *powerFlags) writeStatus(ctx context.Context, cmd *cobra.Command, vms targets) error {
 	report, err := vms.readPower(ctx)
 	if err != nil {
 		return err
@@ -153,7 +153,7 @@ func (f *powerFlags) writeStatus(ctx context.Context, out io.Writer, vms targets
 	if f.vms.IsSet() {
 		title = "NAME"
 	}
-	return f.output.Write(out, report, func(w io.Writer) error { return report.writeText(w, f.output, title) })
+	return report.write(cmd, f.output, title)
 }
 
 func (f *powerFlags) validate(cmd *cobra.Command, args []string) error {

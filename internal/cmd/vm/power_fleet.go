@@ -143,8 +143,7 @@ func (f *powerFlags) writeFleetStatus(ctx context.Context, cmd *cobra.Command, f
 			all.Members = append(all.Members, m)
 		}
 	}
-	err = f.output.Write(cmd.OutOrStdout(), all, func(w io.Writer) error { return all.writeText(w, f.output, "MEMBER") })
-	return errors.Join(err, failuresOf(fleet, "read"))
+	return errors.Join(all.write(cmd, f.output, "MEMBER"), failuresOf(fleet, "read"))
 }
 
 // failuresOf returns nil if the command has failed for no control plane. verb completes "failed to".

@@ -10,6 +10,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
 
 func TestPowerReturnsOnceTheStateIsReached(t *testing.T) {
@@ -62,4 +64,22 @@ func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	const accepted = "prod-1: warning: An installer may still need the ISO."
 	require.ElementsMatch(t, []string{accepted, "prod-0: ejected", "prod-1: ejected", "prod-2: no ISO is inserted", ""}, strings.Split(out, "\n"))
 	require.NotContains(t, s.run(t, "power status prod"), s.iso)
+}
+
+func TestPowerStatusSaysWhenItsStateIsOnlyTheLastKnown(t *testing.T) {
+	s := newTestEnv(t, passThrough)
+	require.NotContains(t, s.run(t, "power on prod"), "error")
+	s.simulator.Faults().Add(sim.Rule{Resource: "virtualmachineinstances", Status: http.StatusUnauthorized})
+	s.simulator.Faults().DropWatches("virtualmachineinstances")
+	const stale = "The Kubernetes API server is unreachable; this is the last known state."
+	for i := range s.VMs {
+		s.awaitSystem(t, s.VMs[i].Name, func(r computerSystem) bool { return strings.Contains(r.Status.Conditions.appendTo(""), stale) })
+	}
+	for line, names := range map[string]string{
+		"power status prod": "prod-0, prod-1, prod-2", "power status -A": "default/prod-0, default/prod-1, default/prod-2",
+	} {
+		require.NotContains(t, s.run(t, line), stale, "scripts that read the table get only the table")
+		require.Contains(t, s.stderr.String(), names+": Warning: "+stale)
+		require.Regexp(t, `"severity": "Warning",\s+"message": "`+stale, s.run(t, line+" -o json"))
+	}
 }

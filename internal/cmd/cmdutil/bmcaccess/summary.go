@@ -25,7 +25,7 @@ type Summary struct {
 	PowerState string
 	Status     struct {
 		Health     string
-		Conditions []struct{ Severity, Message, Resolution string }
+		Conditions []Condition
 	}
 	Boot struct{ BootSourceOverrideEnabled, BootSourceOverrideTarget string }
 	// Evidence has only the properties in [summaryProperties].
