@@ -332,12 +332,19 @@ bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads 
 bench-lab: ## measure the time that the controller adds to a maintenance, on the lab
 	LAB=1 $(GO) test -vet=off -run '^$$' -bench TimeAdded -benchtime 1x ./test/controlplane
 
-# One node is tainted. The heartbeat is virt-handler's, and the grace period outlasts the lab's restart with 3,000 VMs.
+# Runs the benchmark $(1) on a lab of its own with $(2) nodes, of which one is tainted. The heartbeat is virt-handler's, and the grace
+# period outlasts the lab's restart with 3,000 VMs.
+bench-on-own-lab = state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
+	kubeconfig=$$($(LAB) up --state $$state --nodes $(2) --heartbeat 1m --node-grace 5m) && \
+	LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench $(1) -benchtime 1x -timeout 60m -v ./test/controlplane
+
 .PHONY: bench-eviction
 bench-eviction: ## measure eviction decisions with 1,000 control planes on 30 nodes, on the lab
-	state=$$(mktemp -d) && trap '$(LAB) down --state $$state --clean' EXIT && \
-		kubeconfig=$$($(LAB) up --state $$state --nodes 31 --heartbeat 1m --node-grace 5m) && \
-		LAB_KUBECONFIG=$$kubeconfig $(GO) test -vet=off -run '^$$' -bench Eviction -benchtime 1x -v ./test/controlplane
+	$(call bench-on-own-lab,Eviction,31)
+
+.PHONY: bench-commands
+bench-commands: ## time the commands for 33 and 330 control planes on 10 nodes, on the lab
+	$(call bench-on-own-lab,Commands,11)
 
 .PHONY: bench-real
 bench-real: ## measure uploads and ForceOff against curl and KubeVirt, on the real lab (needs root)

@@ -176,9 +176,9 @@ func TestRequestsOfCommands(t *testing.T) {
 	} {
 		checkCounts(t, func() []count {
 			cost := tc.run(t, s, "--verbose")
-			countAt := func(r *relay) (n int) {
+			countAt := func(r *harness.Relay) (n int) {
 				for line := range strings.Lines(cost.stderr) {
-					if strings.HasPrefix(line, "trace: ") && strings.Contains(line, " https://"+r.address+"/") {
+					if strings.HasPrefix(line, "trace: ") && strings.Contains(line, " https://"+r.Address+"/") {
 						n++
 					}
 				}

@@ -32,7 +32,7 @@ import (
 // site is a simulated cluster with a server, and a user who reaches both through relays. It has as many workers in the
 // namespace workers as it has members of control planes in the namespace planes. Each VM has a generated password.
 type site struct {
-	api, server *relay
+	api, server *harness.Relay
 	shell       harness.Shell
 	// given are the flags that say where the server is, and admin those of the administrator's login.
 	given, admin []string
@@ -57,18 +57,18 @@ func startSite(t testing.TB, vms int, roundTrip time.Duration) *site {
 	config := fmt.Sprintf(siteConfig, caFile, harness.File(t, string(key)), password)
 	server := startProduct(t, "--kubeconfig", simcluster.Kubeconfig(t, cluster), "--config", harness.File(t, config))
 
-	s := &site{server: startRelay(t, server.address, roundTrip), image: harness.ServeImage(t, "live")}
-	s.given = []string{"--bmc-url", "https://" + s.server.address, "--ca-file", caFile}
+	s := &site{server: harness.StartRelay(t, server.address, roundTrip), image: harness.ServeImage(t, "live")}
+	s.given = []string{"--bmc-url", "https://" + s.server.Address, "--ca-file", caFile}
 	s.admin = []string{"--username", "admin", "--password-file", harness.File(t, password)}
 
 	api := harness.NewServer(t, s.withInstallation(harness.APIProxy(t, cluster.RESTConfig()), certificate, server.address))
 	api.EnableHTTP2 = true
 	api.TLS = &tls.Config{NextProtos: []string{"h2", "http/1.1"}} // a forwarded port needs the latter
 	api.StartTLS()
-	s.api = startRelay(t, api.Listener.Addr().String(), roundTrip)
+	s.api = harness.StartRelay(t, api.Listener.Addr().String(), roundTrip)
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: api.Certificate().Raw})
 	kubeconfig := harness.KubeconfigFile(t, &rest.Config{
-		Host: "https://" + s.api.address, BearerToken: cluster.RESTConfig().BearerToken, TLSClientConfig: rest.TLSClientConfig{CAData: ca},
+		Host: "https://" + s.api.Address, BearerToken: cluster.RESTConfig().BearerToken, TLSClientConfig: rest.TLSClientConfig{CAData: ca},
 	})
 	s.shell = harness.Isolated(t, "KUBECONFIG="+kubeconfig)
 	return s
@@ -80,7 +80,7 @@ func (s *site) withInstallation(next http.Handler, certificate []byte, podAddres
 	const namespace = "/api/v1/namespaces/bmc"
 	in := fixture.NewInstallation("bmc", certificate)
 	internal := in.Service.DeepCopy()
-	in.Expose(s.server.address)
+	in.Expose(s.server.Address)
 	pod := corev1.Pod{Name: "server", Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}}
 
 	mux := http.NewServeMux()
@@ -177,7 +177,7 @@ func (s *site) run(t testing.TB, program string, args ...string) commandCost {
 	var stdout, stderr strings.Builder
 	command := s.shell.Command(t.Context(), program, args...)
 	command.Stdout, command.Stderr = &stdout, &stderr
-	s.server.connections.Store(0)
+	s.server.Connections.Store(0)
 	started := time.Now()
 	err := command.Run()
 	wall := time.Since(started)
@@ -186,6 +186,6 @@ func (s *site) run(t testing.TB, program string, args ...string) commandCost {
 	}
 	return commandCost{
 		wall: wall, cpu: command.ProcessState.UserTime() + command.ProcessState.SystemTime(), stdout: stdout.String(), stderr: stderr.String(),
-		connections: int(s.server.connections.Load()),
+		connections: int(s.server.Connections.Load()),
 	}
 }

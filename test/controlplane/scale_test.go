@@ -39,8 +39,8 @@ const (
 // A dry run makes all calls of a real eviction's decision. `make bench-eviction` gives it a lab of its own.
 func BenchmarkEviction(b *testing.B) {
 	e := newEnv(b)
-	p := e.createSites()
-	e.waitSettled()
+	p := e.createSites(originalPlanes)
+	e.copySites(originalPlanes, copies)
 	drained, waiting := p.host(0), p.host(1)
 
 	e.kubectl("cordon", drained).succeeds()
@@ -67,8 +67,8 @@ func BenchmarkEviction(b *testing.B) {
 }
 
 // createSites creates healthy control planes of three members, each in a namespace of its own, and returns one.
-func (e *env) createSites() plane {
-	planes := make([]plane, originalPlanes)
+func (e *env) createSites(count int) plane {
+	planes := make([]plane, count)
 	for i := range planes {
 		site := *e
 		site.namespace = fmt.Sprint("copy-000-", i)
@@ -78,15 +78,20 @@ func (e *env) createSites() plane {
 	for _, p := range planes {
 		p.waitHealthy()
 	}
+	return planes[0]
+}
+
+// copySites restarts the lab with that many copies of each of the sites.
+func (e *env) copySites(sites, copies int) {
 	e.controller.Kill()
 	_, err := harness.LabCommand("clone", "--state", e.lab.State(), "--copies", fmt.Sprint(copies))
 	require.NoError(e, err)
 	e.startController()
-	return planes[0]
+	e.waitSettled(sites * (1 + copies))
 }
 
 // waitSettled waits until the controller has hashed the passwords of the copies, and has nothing more to write.
-func (e *env) waitSettled() {
+func (e *env) waitSettled(planes int) {
 	written := -1
 	poll.Until(e, func() bool {
 		before := written
@@ -96,7 +101,7 @@ func (e *env) waitSettled() {
 
 	var all v1alpha1.VirtualizedControlPlaneList
 	require.NoError(e, e.client.List(e.ctx(), &all))
-	require.Len(e, all.Items, originalPlanes*(1+copies))
+	require.Len(e, all.Items, planes)
 	for _, p := range all.Items {
 		require.Equal(e, "Healthy", meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Available).Reason, p.Namespace)
 		require.True(e, meta.IsStatusConditionTrue(p.Status.Conditions, v1alpha1.Provisioned), p.Namespace)

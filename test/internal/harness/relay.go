@@ -1,4 +1,4 @@
-package bench
+package harness
 
 import (
 	"net"
@@ -10,17 +10,19 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// relay forwards TCP connections as a long network path would. It does not limit the bandwidth.
-type relay struct {
-	address     string
-	connections atomic.Int64
+// Relay forwards TCP connections as a long network path would. It does not limit the bandwidth.
+type Relay struct {
+	Address string
+	// Connections counts those that it has accepted.
+	Connections atomic.Int64
 }
 
-func startRelay(t testing.TB, target string, roundTrip time.Duration) *relay {
+// StartRelay listens on loopback until the test ends, and adds roundTrip to each exchange with the address target.
+func StartRelay(t testing.TB, target string, roundTrip time.Duration) *Relay {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
-	r := &relay{address: listener.Addr().String()}
+	r := &Relay{Address: listener.Addr().String()}
 	var running sync.WaitGroup
 	t.Cleanup(func() { _ = listener.Close(); running.Wait() })
 	running.Go(func() {
@@ -29,7 +31,7 @@ func startRelay(t testing.TB, target string, roundTrip time.Duration) *relay {
 			if err != nil {
 				return
 			}
-			r.connections.Add(1)
+			r.Connections.Add(1)
 			running.Go(func() { forward(client, target, roundTrip) })
 		}
 	})
