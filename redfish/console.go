@@ -6,6 +6,8 @@ import (
 	"net/http"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // serveConsole upgrades a request to a console's WebSocket (DSP0266, section "WebSocket inbound access"). The request
@@ -69,8 +71,12 @@ func (r *relay) start(req *request) error {
 		cancel(err)
 		return err
 	}
+	header := http.Header{"X-Request-Id": req.id[:]}
+	if r.wantsStatus {
+		header.Set(oem.ConsoleStatusHeader, "true")
+	}
 	var err error
-	if r.client, err = req.upgrade(); err != nil {
+	if r.client, err = req.upgrade(header); err != nil {
 		cancel(err)
 		consoles.remove(r)
 		return err
@@ -85,14 +91,14 @@ func (r *relay) start(req *request) error {
 	return nil
 }
 
-func (req *request) upgrade() (*websocket.Conn, error) {
+func (req *request) upgrade(header http.Header) (*websocket.Conn, error) {
 	upgrader := websocket.Upgrader{
 		HandshakeTimeout: sseTimeout,
 		Subprotocols:     []string{"binary"},
 		CheckOrigin:      func(*http.Request) bool { return true }, // see checkOrigin
 		Error:            func(http.ResponseWriter, *http.Request, int, error) {},
 	}
-	conn, err := upgrader.Upgrade(req.ResponseWriter, req.r, http.Header{"X-Request-Id": req.id[:]})
+	conn, err := upgrader.Upgrade(req.ResponseWriter, req.r, header)
 	if invalid, ok := errors.AsType[websocket.HandshakeError](err); ok {
 		return nil, &Error{Status: http.StatusBadRequest, Message: MsgGeneralError, Detail: "The handshake is invalid: " + invalid.Error() + "."}
 	}

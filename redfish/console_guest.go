@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const (
@@ -33,7 +35,7 @@ func (r *relay) follow(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		r.report(ctx, consoleConnected, "")
+		r.report(ctx, oem.ConsoleConnected, "")
 		if err := r.forward(ctx, guest, at); err != nil {
 			return err
 		}
@@ -60,16 +62,16 @@ func (r *relay) attach(ctx context.Context) (Console, instance, error) {
 		if at == (instance{}) {
 			// The client may have waited for long, and has no claim before one that has just come.
 			last, preserve = at, r.kind == GraphicalConsole
-			r.report(ctx, consoleWaiting, "")
+			r.report(ctx, oem.ConsoleWaiting, "")
 		} else {
 			if at != last {
 				last, attempts = at, consoleAttempts{first: time.Now(), preserve: preserve}
-				r.report(ctx, consoleConnecting, "")
+				r.report(ctx, oem.ConsoleConnecting, "")
 			}
 			if guest, err := attempts.open(ctx, m, r.kind); guest != nil || err != nil {
 				return guest, at, err
 			}
-			r.report(ctx, consoleReconnecting, attempts.failure)
+			r.report(ctx, oem.ConsoleReconnecting, attempts.failure)
 			discard = nil
 		}
 		select {
@@ -157,7 +159,7 @@ func (r *relay) supervise(ctx context.Context, guest Console, at instance, lost 
 			return context.Cause(ctx)
 		case <-lost:
 			lost, graceOver = nil, time.After(r.kind.gracePeriod())
-			r.report(ctx, consoleReconnecting, closeInterrupted.reason)
+			r.report(ctx, oem.ConsoleReconnecting, closeInterrupted.reason)
 		case <-graceOver:
 			return r.explainLoss(ctx, guest, at)
 		case <-ticker.C:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const (
@@ -33,7 +34,7 @@ type relay struct {
 	onlyIfFree bool
 	// wantsStatus is set by a client that can tell text messages from the guest's output.
 	wantsStatus bool
-	reported    consoleStatus
+	reported    oem.ConsoleStatus
 	use         audit.ConsoleUse
 	client      *websocket.Conn
 	input       chan []byte

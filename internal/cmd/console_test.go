@@ -112,9 +112,11 @@ func TestConsoleKeepsPrintingAfterPipedInput(t *testing.T) {
 func TestConsoleWaitsForPowerOnAndYieldsToAnotherClient(t *testing.T) {
 	p, cluster := startServer(t)
 	first := startConsole(t, http.NoBody, "", append(asAdmin(p, "cp1.node-1"), "--password-file", writeFile(t, []byte(e2e.Password+"\r\n")))...)
-	first.err.waitFor(t, "the system is off")
+	first.err.waitFor(t, "the console starts when")
+	require.NotContains(t, first.err.String(), "connected to")
 	p.Do(t, e2e.Admin, http.MethodPost, systems+"cp1.node-1/Actions/ComputerSystem.Reset", map[string]string{"ResetType": "On"})
 	first.out.waitFor(t, loginPrompt)
+	first.err.waitFor(t, "connected to cp1.node-1")
 
 	cluster.SetUsers(sim.User{Name: "alice", Token: "a.b.c", Audiences: []string{"bmc"}})
 	address := strings.Replace(p.URL, "https", "redfish-virtualmedia", 1) + systems + "cp1.node-1"
@@ -122,6 +124,17 @@ func TestConsoleWaitsForPowerOnAndYieldsToAnotherClient(t *testing.T) {
 	second.out.waitFor(t, loginPrompt)
 	require.Equal(t, cmdutil.ExitFailure, first.exitCode())
 	require.Contains(t, first.err.String(), "Another client has taken over the console.")
+}
+
+func TestConsoleHoldsPipedInputUntilKubeVirtOpensTheConsole(t *testing.T) {
+	p, cluster := startServer(t)
+	require.NoError(t, cluster.Faults().Inject("resource=virtualmachineinstances/console status=500"))
+	r := startConsole(t, strings.NewReader("root"), e2e.Password, asAdmin(p, "cp1.node-0")...)
+	r.err.waitFor(t, "\n")
+	require.Equal(t, "kubevirt-redfish: reconnecting: KubeVirt did not open the console.\n", r.err.String())
+	cluster.Faults().Clear()
+	r.out.waitFor(t, loginPrompt+"root")
+	require.Contains(t, r.err.String(), "connected to cp1.node-0")
 }
 
 func TestConsoleRestoresTheTerminal(t *testing.T) {

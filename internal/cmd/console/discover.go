@@ -3,15 +3,17 @@ package console
 import (
 	"context"
 	"errors"
+	"net/url"
 	"time"
 
 	"github.com/gorilla/websocket"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const connectTimeout = 30 * time.Second
 
 type computerSystem struct {
-	PowerState    string
 	SerialConsole struct {
 		WebSocket *struct {
 			ServiceEnabled bool
@@ -20,8 +22,8 @@ type computerSystem struct {
 	}
 }
 
-// open discovers the console and connects to it. It also reports whether the system is off.
-func (s *session) open(ctx context.Context) (conn *websocket.Conn, off bool, err error) {
+// open discovers the console and connects to it. It also reports whether the server will send its status.
+func (s *session) open(ctx context.Context) (conn *websocket.Conn, sendsStatus bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	defer s.client.CloseIdleConnections() // whatever ends the console would have broken them too
@@ -36,6 +38,6 @@ func (s *session) open(ctx context.Context) (conn *websocket.Conn, off bool, err
 	if !console.ServiceEnabled {
 		return nil, false, errors.New("consoles are turned off; an administrator can turn them on with console.enabled, in the Helm values or the configuration")
 	}
-	conn, err = s.client.DialWebSocket(ctx, s.address.Path(), console.ConsoleURI)
-	return conn, system.PowerState == "Off", err
+	conn, header, err := s.client.DialWebSocket(ctx, s.address.Path(), console.ConsoleURI, url.Values{"status": {"true"}})
+	return conn, header.Get(oem.ConsoleStatusHeader) == "true", err
 }

@@ -1,13 +1,14 @@
 package console
 
 import (
-	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/gorilla/websocket"
@@ -15,13 +16,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
-const (
-	detachKey    = 0x1d // Ctrl-]
-	interruptKey = 0x03 // Ctrl-C
-	closeTimeout = time.Second
-)
+const closeTimeout = time.Second
 
 // Options configures [Attach].
 type Options struct {
@@ -29,8 +27,8 @@ type Options struct {
 	Out io.Writer
 	// Notify receives one line of plain text for each change of the connection.
 	Notify func(string)
-	// Interactive means that a person types In: Ctrl-] detaches. While there is no connection, Ctrl-C does too, and
-	// other input is discarded.
+	// Interactive means that a person types In: Ctrl-] detaches. While the guest is not reached, Ctrl-C does too,
+	// and other input is discarded. Input that is not interactive waits for the guest.
 	Interactive bool
 	// SilenceLimit is how long the server may send nothing, not even a ping. The default is 20 s, four of its pings.
 	SilenceLimit time.Duration
@@ -43,7 +41,10 @@ type session struct {
 	client  *bmc.Client
 	address bmc.Address
 	input   chan []byte
+	gate    atomic.Pointer[inputGate]
 	detach  func()
+	// status is what the user was last told. It belongs to copyOutput while that runs.
+	status oem.ConsoleStatus
 }
 
 // Attach copies between the streams and the console, and reconnects when the server's close code allows it. It returns
@@ -53,6 +54,7 @@ func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) 
 	ctx, detach := context.WithCancel(ctx)
 	defer detach()
 	s := &session{Options: o, client: c, address: address, input: make(chan []byte), detach: detach}
+	s.allowInput(false)
 	go s.readInput(ctx)
 	conn, err := s.connect(ctx, 0)
 	for delay := o.RetryDelay; err == nil; {
@@ -61,12 +63,10 @@ func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) 
 		if time.Since(started) > o.SilenceLimit {
 			delay = o.RetryDelay
 		}
-		for reported := ""; err != nil && cmdutil.IsTransient(err) && ctx.Err() == nil; delay = min(2*delay, 32*o.RetryDelay) {
-			if err.Error() != reported {
-				reported = err.Error()
-				s.Notify("reconnecting: " + text.Printable(reported))
-			}
+		for err != nil && cmdutil.IsTransient(err) && ctx.Err() == nil {
+			s.setStatus(oem.ConsoleStatus{State: oem.ConsoleReconnecting, Detail: err.Error()})
 			conn, err = s.connect(ctx, delay)
+			delay = min(2*delay, 32*o.RetryDelay)
 		}
 	}
 	if ctx.Err() != nil {
@@ -75,72 +75,17 @@ func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) 
 	return err
 }
 
-func (s *session) readInput(ctx context.Context) {
-	for {
-		keys := make([]byte, 4096)
-		n, err := s.In.Read(keys)
-		keys, detached := keys[:n], false
-		if s.Interactive {
-			keys, _, detached = bytes.Cut(keys, []byte{detachKey})
-		}
-		if len(keys) > 0 {
-			select {
-			case s.input <- keys:
-			case <-ctx.Done():
-				return
-			}
-		}
-		if detached || (s.Interactive && err != nil) { // a terminal fails only when it is gone
-			s.detach()
-		}
-		if detached || err != nil {
-			return
-		}
-	}
-}
-
 // connect opens the console after a delay.
 func (s *session) connect(ctx context.Context, delay time.Duration) (*websocket.Conn, error) {
-	stopDiscarding := s.discardTypedInput()
 	select {
 	case <-time.After(delay):
 	case <-ctx.Done():
 	}
-	conn, off, err := s.open(ctx)
-	stopDiscarding()
-	if err != nil {
-		return nil, err
+	conn, sendsStatus, err := s.open(ctx)
+	if err == nil && !sendsStatus {
+		s.setStatus(oem.ConsoleStatus{State: stateUnreported})
 	}
-	notice := "connected to " + s.address.SystemID
-	if s.Interactive {
-		notice += "; press Ctrl-] to detach"
-	}
-	s.Notify(notice)
-	if off {
-		s.Notify("the system is off; the console starts when it is powered on")
-	}
-	return conn, nil
-}
-
-// discardTypedInput keeps the detach key working, and keeps keys from reaching a screen that the user has not seen.
-func (s *session) discardTypedInput() (stop func()) {
-	if !s.Interactive {
-		return func() {}
-	}
-	stopped := make(chan struct{})
-	go func() {
-		for {
-			select {
-			case keys := <-s.input:
-				if slices.Contains(keys, interruptKey) {
-					s.detach()
-				}
-			case <-stopped:
-				return
-			}
-		}
-	}()
-	return func() { stopped <- struct{}{} }
+	return conn, err
 }
 
 // relay copies in both directions until the connection or ctx ends. It never returns nil.
@@ -188,14 +133,33 @@ func (s *session) copyOutput(conn *websocket.Conn) error {
 	conn.SetReadLimit(bmc.MaxResponseBytes)
 	for {
 		extendDeadline()
-		_, output, err := conn.ReadMessage()
+		messageType, message, err := conn.ReadMessage()
 		if err != nil {
 			return closeError(err)
 		}
-		if _, err := s.Out.Write(output); err != nil {
-			return fmt.Errorf("failed to write the output: %w", err)
+		if err := s.handleMessage(messageType, message); err != nil {
+			return err
 		}
 	}
+}
+
+// handleMessage takes a text message as the server's status, and a binary one as the guest's output.
+func (s *session) handleMessage(messageType int, message []byte) error {
+	if messageType == websocket.TextMessage {
+		var status oem.ConsoleStatus
+		if err := json.Unmarshal(message, &status); err != nil {
+			return fmt.Errorf("the BMC sent an invalid console status: %w", err)
+		}
+		s.setStatus(status)
+		return nil
+	}
+	if s.status.State == stateUnreported {
+		s.setStatus(oem.ConsoleStatus{State: oem.ConsoleConnected})
+	}
+	if _, err := s.Out.Write(message); err != nil {
+		return fmt.Errorf("failed to write the output: %w", err)
+	}
+	return nil
 }
 
 // transientCodes are the close codes after which the client reconnects. The server sends 1000 to a client that has
@@ -207,9 +171,14 @@ func closeError(err error) error {
 	if !ok || closed.Code == websocket.CloseAbnormalClosure {
 		return cmdutil.Transient(errors.New("the connection was lost"))
 	}
-	err = fmt.Errorf("the BMC closed the console: %s", cmp.Or(text.Printable(closed.Text), fmt.Sprint("code ", closed.Code)))
-	if slices.Contains(transientCodes, closed.Code) {
-		return cmdutil.Transient(err)
+	reason := text.Printable(closed.Text)
+	err = fmt.Errorf("the BMC closed the console: %s", cmp.Or(reason, fmt.Sprint("code ", closed.Code)))
+	if !slices.Contains(transientCodes, closed.Code) {
+		return err
 	}
-	return err
+	if reason != "" {
+		// A server that gives up repeats the cause of its last status. In the same words, the user gets it only once.
+		err = errors.New(reason)
+	}
+	return cmdutil.Transient(err)
 }

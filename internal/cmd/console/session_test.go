@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 func systemWith(uri string) http.HandlerFunc {
@@ -29,9 +30,21 @@ func respond(status int, body string) http.HandlerFunc {
 	}
 }
 
+// upgrade is a server that has reached the guest when it calls serve.
 func upgrade(serve func(*websocket.Conn)) http.HandlerFunc {
+	return upgradeWithStatus(func(conn *websocket.Conn) {
+		report(conn, oem.ConsoleConnecting, oem.ConsoleConnected)
+		serve(conn)
+	})
+}
+
+func upgradeWithStatus(serve func(*websocket.Conn)) http.HandlerFunc {
+	return upgradeWithHeader(http.Header{oem.ConsoleStatusHeader: {"true"}}, serve)
+}
+
+func upgradeWithHeader(header http.Header, serve func(*websocket.Conn)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if conn, err := new(websocket.Upgrader).Upgrade(w, r, nil); err == nil {
+		if conn, err := new(websocket.Upgrader).Upgrade(w, r, header); err == nil {
 			serve(conn)
 			_ = conn.Close()
 		}
@@ -39,9 +52,11 @@ func upgrade(serve func(*websocket.Conn)) http.HandlerFunc {
 }
 
 func closeWith(code int, reason string) http.HandlerFunc {
-	return upgrade(func(conn *websocket.Conn) {
-		_ = conn.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(code, reason))
-	})
+	return upgrade(func(conn *websocket.Conn) { sendClose(conn, code, reason) })
+}
+
+func sendClose(conn *websocket.Conn, code int, reason string) {
+	_ = conn.WriteMessage(websocket.CloseMessage, websocket.FormatCloseMessage(code, reason))
 }
 
 // attach runs against a BMC that answers the handshakes in order, and returns the notices followed by the error.
@@ -63,6 +78,9 @@ func attach(t *testing.T, o Options, system http.HandlerFunc, handshakes ...http
 			notify(text)
 		}
 	}
+	if o.Out == nil {
+		o.Out = io.Discard
+	}
 	if o.In == nil {
 		o.In, o.RetryDelay = strings.NewReader(""), time.Millisecond
 	}
@@ -83,7 +101,7 @@ func TestCloseCodeDecidesWhetherToReconnect(t *testing.T) {
 	for code, reconnects := range map[int]bool{1000: true, 1001: true, 1012: true, 1013: true, 1008: false, 1011: false, 4409: false} {
 		want := []string{connected, closed + "why [2J"}
 		if reconnects {
-			want = []string{connected, "reconnecting: " + closed + "why [2J", connected, closed + "code 1008"}
+			want = []string{connected, "reconnecting: why [2J", connected, closed + "code 1008"}
 		}
 		require.Equal(t, want, attach(t, Options{}, systemWith("/console"), closeWith(code, "why\x1b[2J"), closeWith(1008, "")), code)
 	}
@@ -100,7 +118,7 @@ func TestReconnectingOutlastsAnOutageButNotARefusal(t *testing.T) {
 func TestSilentConnectionCountsAsLost(t *testing.T) {
 	silent := upgrade(func(conn *websocket.Conn) { _, _ = io.Copy(io.Discard, conn.NetConn()) })
 	require.Equal(t, []string{connected, lost, "BMC returned 404 Not Found"},
-		attach(t, Options{SilenceLimit: time.Millisecond}, systemWith("/console"), silent, http.NotFound))
+		attach(t, Options{SilenceLimit: 500 * time.Millisecond}, systemWith("/console"), silent, http.NotFound))
 }
 
 func TestCredentialsStayOnTheSystemsHost(t *testing.T) {
