@@ -24,7 +24,9 @@ describe('the settings', { concurrency: 2 }, () => {
     const page = await openPage(t, server, { user: 'admin', route: '#/accounts' });
     for (let i = 0; i < 10; i++) await assert.rejects(logIn('viewer', `wrong ${i}`), /: 401/);
     await confirm(page, 'Unlock viewer', 'Unlock');
-    await alert(page, 'Unlocked “viewer”').waitFor();
+    const notice = await alert(page, 'Unlocked “viewer”').innerText();
+    assert.match(notice, /on the replica that answered\. .*other replicas.* within a minute/);
+    assert.equal((await server.redfish('GET', '/redfish/v1/AccountService')).AccountLockoutDuration, 60);
     assert.match(server.log(), /PATCH.*Accounts\/viewer/); // the lockout would also end by itself
     await logIn('viewer', password);
     await button(page, 'Unlock viewer').waitFor({ state: 'detached' });

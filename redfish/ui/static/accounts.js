@@ -134,17 +134,20 @@ function edit(account, ask) {
   });
 }
 
-/** @param {Account} account @param {Ask} ask */
+/** Each replica keeps its lockouts in memory, and the page cannot choose the replica. @param {Account} account @param {Ask} ask */
 function unlock(account, ask) {
+  const elsewhere = 'If there are other replicas, their lockouts end by themselves within a minute.';
   const content = [
-    el('p', {}, 'Wrong passwords have locked this account. A client that keeps sending new ones locks it again.'),
-    ui.muted(
-      'If the server has several replicas, only the one that answers unlocks it. On the others, the lockout ends by itself.',
+    el(
+      'p',
+      {},
+      'Wrong passwords have locked this account for a minute. A client that keeps sending new ones locks it again.',
     ),
+    ui.muted(`This unlocks it only on the replica of the server that answers. ${elsewhere}`),
   ];
   return ask({ title: `Unlock ${account.UserName}?`, action: 'Unlock' }, content, async () => {
     await request('PATCH', account['@odata.id'], { Locked: false });
-    return `Unlocked “${account.UserName}”.`;
+    return `Unlocked “${account.UserName}” on the replica that answered. ${elsewhere}`;
   });
 }
 
