@@ -64,9 +64,17 @@ type certificateOem struct {
 }
 
 type certificateKubeVirt struct {
-	ODataType string `json:"@odata.type"`
-	FromFile  bool   `json:"FromFile"`
+	ODataType string             `json:"@odata.type"`
+	Blocker   replacementBlocker `json:"ReplacementBlocker"`
 }
+
+// replacementBlocker is why the actions cannot replace a certificate.
+type replacementBlocker string
+
+const (
+	blockerFromFile   replacementBlocker = "FromFile"
+	blockerNoKeyStore replacementBlocker = "NoKeyStore"
+)
 
 type certificateIdentifier struct {
 	CommonName         string   `json:"CommonName,omitempty"`
@@ -138,9 +146,13 @@ func certificateResource(uri string, certs *tlscert.Certificates) certificate {
 		NotBefore: timestamp(leaf.NotBefore), NotAfter: timestamp(leaf.NotAfter), KeyUsage: keyUsages(leaf),
 		SerialNumber: colonHex(leaf.SerialNumber.Bytes()), Fingerprint: colonHex(hash[:]), HashAlgorithm: "TPM_ALG_SHA256",
 	}
-	if certs.Given() {
+	switch {
+	case certs.Given():
 		body.Description = "Shared by all managers. To replace it, update the file that server.tls.cert_file names."
-		body.Oem.KubeVirt = certificateKubeVirt{ODataType: oemType("Certificate"), FromFile: true}
+		body.Oem.KubeVirt = certificateKubeVirt{ODataType: oemType("Certificate"), Blocker: blockerFromFile}
+	case certs.InMemory():
+		body.Description = "Shared by all managers. It cannot be replaced, because the service cannot store a private key."
+		body.Oem.KubeVirt = certificateKubeVirt{ODataType: oemType("Certificate"), Blocker: blockerNoKeyStore}
 	}
 	if strings.Count(body.String, "-----BEGIN") > 1 {
 		body.Type = typePEMChain

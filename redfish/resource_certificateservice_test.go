@@ -294,16 +294,17 @@ func TestUnreplaceableCertificateExplainsWhy(t *testing.T) {
 		certificates *tlscert.Certificates
 		action       badAction
 		description  string
+		blocker      string
 	}{
-		"loaded from files":      {fromFiles, badAction{status: 409, wantTexts: []string{"server.tls.cert_file"}}, "server.tls.cert_file"},
-		"no access to the store": {newCertificates(&pairStore{err: tlscert.ErrNoPairStore}), badAction{status: 501, wantTexts: []string{"Cannot store a private key"}}, "Replace it through CertificateService"},
+		"loaded from files":      {fromFiles, badAction{status: 409, wantTexts: []string{"server.tls.cert_file"}}, "server.tls.cert_file", "FromFile"},
+		"no access to the store": {newCertificates(&pairStore{err: tlscert.ErrNoPairStore}), badAction{status: 501, wantTexts: []string{"Cannot store a private key"}}, "cannot store a private key", "NoKeyStore"},
 	}
 	for name, test := range cases {
 		t.Run(name, func(t *testing.T) {
 			s := withCertificates(test.certificates)
 			body := serve(s, get("admin", certificateURI)).Body.String()
 			require.Contains(t, body, test.description)
-			require.Equal(t, test.certificates == fromFiles, strings.Contains(body, `"FromFile":true`))
+			require.Contains(t, body, `"ReplacementBlocker":"`+test.blocker+`"`)
 			test.action.run(t, s, csrURI, minimalCSR)
 			_, chain := test.certificates.Current()
 			test.action.run(t, s, replaceURI, map[string]any{"CertificateUri": idRef(certificateURI), "CertificateType": "PEM", "CertificateString": string(chain)})

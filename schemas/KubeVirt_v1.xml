@@ -108,7 +108,7 @@
         <Property Name="Chassis" Type="Collection(Edm.String)" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="Certificate" BaseType="Resource.OemObject">
-        <Property Name="FromFile" Type="Edm.Boolean" Nullable="false"/>
+        <Property Name="ReplacementBlocker" Type="Edm.String" Nullable="false"/>
       </ComplexType>
       <ComplexType Name="ManagerAccount" BaseType="Resource.OemObject">
         <Property Name="Chassis" Type="Collection(Edm.String)" Nullable="false">

@@ -130,6 +130,10 @@ func (c *Certificates) setPair(pair Pair) (bool, error) {
 // Given reports whether the certificate comes from files and can only be replaced there.
 func (c *Certificates) Given() bool { return c.generator == nil }
 
+// InMemory reports whether the last reload found the store unusable, so that there is no place for the key of a CSR or
+// for a new certificate. A store that can be read and has a key pair is not known to refuse writes until one is tried.
+func (c *Certificates) InMemory() bool { return !c.Given() && c.generator.inMemory.Load() }
+
 // Current returns the serving certificate and its PEM chain, leaf first.
 func (c *Certificates) Current() (leaf *x509.Certificate, chain []byte) {
 	served := c.current.Load()

@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"sync/atomic"
 	"time"
 )
 
@@ -72,22 +73,23 @@ type generator struct {
 	names Names
 	now   func() time.Time
 
-	last     Pair // the last result of load
-	inMemory bool // last could not be stored
+	last     Pair        // the last result of load
+	inMemory atomic.Bool // last could not be stored
 }
 
 func (g *generator) load(ctx context.Context) (Pair, error) {
 	stored, err := g.store.Load(ctx)
 	switch {
 	case err == nil && !g.mustRenew(stored.Pair):
-		g.last, g.inMemory = stored.Pair, false
+		g.last = stored.Pair
+		g.inMemory.Store(false)
 		return g.last, nil
 	case errors.Is(err, ErrNoPairStore):
-		g.inMemory = true
+		g.inMemory.Store(true)
 	case err != nil && !errors.Is(err, ErrNoPair):
 		return Pair{}, fmt.Errorf("failed to load TLS key pair: %w", err)
 	}
-	if g.inMemory && g.last.Key != nil && !g.mustRenew(g.last) {
+	if g.inMemory.Load() && g.last.Key != nil && !g.mustRenew(g.last) {
 		return g.last, nil
 	}
 	if err := g.renew(ctx); err != nil {
@@ -109,7 +111,9 @@ func (g *generator) renew(ctx context.Context) error {
 		g.last = m.Pair
 		return nil
 	})
-	if g.inMemory = errors.Is(err, ErrNoPairStore); g.inMemory {
+	isUnstored := errors.Is(err, ErrNoPairStore)
+	g.inMemory.Store(isUnstored)
+	if isUnstored {
 		g.last = pair
 		return nil
 	}

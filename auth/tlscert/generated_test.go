@@ -249,6 +249,7 @@ func TestPairStaysInMemoryWithoutStore(t *testing.T) {
 		require.NoError(t, err)
 		require.False(t, changed)
 		require.Equal(t, before, servedLeaf(t, c))
+		require.Equal(t, state.err != nil, c.InMemory())
 	}
 	_, err = c.Request(t.Context(), &x509.CertificateRequest{}, KeyP256)
 	require.ErrorIs(t, err, ErrNoPairStore)

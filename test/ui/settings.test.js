@@ -80,4 +80,20 @@ describe('the settings', { concurrency: 2 }, () => {
     assert.equal(await page.locator('main button').count(), 0);
     assert.match(await card(page, 'Replace the certificate').innerText(), /server\.tls\.cert_file/);
   });
+
+  test('a server that cannot store a private key has no buttons either, and the page says what it lacks', async (t) => {
+    // A simulated server always has a file for its key, so this adds what one without its Secret would say.
+    const certificate = await server.redfish(
+      'GET',
+      '/redfish/v1/Managers/cp1.cp2/NetworkProtocol/HTTPS/Certificates/1',
+    );
+    const json = { ...certificate, Oem: { KubeVirt: { ReplacementBlocker: 'NoKeyStore' } } };
+    const page = await openPage(t, server, {
+      user: 'admin',
+      route: '#/certificate',
+      prepare: (page) => page.route(/\/HTTPS\/Certificates\?only$/, (route) => route.fulfill({ json })),
+    });
+    assert.match(await card(page, 'Replace the certificate').innerText(), /Secret kubevirt-redfish-tls/);
+    assert.equal(await page.locator('main button').count(), 0);
+  });
 });

@@ -9,6 +9,14 @@ import * as ui from './widgets.js';
 
 const actions = `${root}/CertificateService/Actions/CertificateService`;
 
+/** Why the server would refuse both actions, by ReplacementBlocker. @type {Record<string, string>} */
+const blockers = {
+  FromFile:
+    'The certificate comes from the file that server.tls.cert_file names in the server’s configuration. To replace it, update that file, or the Secret that is mounted there.',
+  NoKeyStore:
+    'The certificate cannot be replaced, because the server cannot store a private key. Allow it to create, get and update the Secret kubevirt-redfish-tls in its own namespace, and restart it.',
+};
+
 export const showCertificate = settingsPage('Certificate', async ({ ask, isAdministrator }) => {
   const [service, managers] = await Promise.all([
     request('GET', `${root}/`),
@@ -35,14 +43,11 @@ export const showCertificate = settingsPage('Certificate', async ({ ask, isAdmin
     ),
     el('div', { class: 'toolbar' }, buttons),
   ];
-  const fromFile =
-    certificate.Oem?.KubeVirt.FromFile &&
-    ui.muted(
-      'The certificate comes from the file that server.tls.cert_file names in the server’s configuration. To replace it, update that file, or the Secret that is mounted there.',
-    );
+  const blocker = certificate.Oem?.KubeVirt.ReplacementBlocker;
+  const explanation = blocker && ui.muted(blockers[blocker]);
   return [
     certificateCard(certificate),
-    ui.card('Replace the certificate', fromFile || (isAdministrator ? steps : needsAdministrator('replace it'))),
+    ui.card('Replace the certificate', explanation || (isAdministrator ? steps : needsAdministrator('replace it'))),
   ];
 });
 
