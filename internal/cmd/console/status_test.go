@@ -1,6 +1,7 @@
 package console
 
 import (
+	"bytes"
 	"io"
 	"net/http"
 	"strings"
@@ -79,16 +80,16 @@ func TestLastingCauseIsReportedOnce(t *testing.T) {
 }
 
 func TestPipedInputWaitsForTheGuestAndOutputIsUnchanged(t *testing.T) {
-	const input = `{"State":"Waiting"}` + "\xff\x00\x1d\x03"
+	input := []byte(`{"State":"Waiting"}` + "\xff\x00\x1d\x03")
 	discards := upgradeWithStatus(func(conn *websocket.Conn) {
 		report(conn, oem.ConsoleWaiting)
 		_ = conn.SetReadDeadline(time.Now().Add(100 * time.Millisecond))
 		_, _, _ = conn.ReadMessage()
 	})
 	var out strings.Builder
-	o := Options{In: strings.NewReader(input), Out: &out, RetryDelay: time.Millisecond}
+	o := Options{In: bytes.NewReader(input), Out: &out, RetryDelay: time.Millisecond}
 	require.Equal(t, []string{waiting, lost, connected, refused}, attach(t, o, systemWith("/console"), discards, upgrade(echoOnce)))
-	require.Equal(t, input, out.String())
+	require.Equal(t, input, []byte(out.String()))
 }
 
 func TestUserCanDetachUntilTheGuestIsReached(t *testing.T) {
