@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"context"
 	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const (
@@ -11,14 +13,14 @@ const (
 	interruptKey = 0x03 // Ctrl-C
 )
 
-// inputGate says whether input may be sent. A change replaces it.
+// inputGate holds the state that decides what becomes of input. A change replaces it.
 type inputGate struct {
-	isOpen   bool
+	state    oem.ConsoleState
 	replaced chan struct{}
 }
 
-func (s *session) allowInput(isOpen bool) {
-	if previous := s.gate.Swap(&inputGate{isOpen: isOpen, replaced: make(chan struct{})}); previous != nil {
+func (s *session) setGate(state oem.ConsoleState) {
+	if previous := s.gate.Swap(&inputGate{state: state, replaced: make(chan struct{})}); previous != nil {
 		close(previous.replaced)
 	}
 }
@@ -43,19 +45,24 @@ func (s *session) readInput(ctx context.Context) {
 	}
 }
 
-// deliver passes input to the connection. While the gate is closed, piped input waits. Typed input is discarded
-// instead, which keeps the detach keys working, and keeps keys from reaching a screen that the user has not seen.
+// deliver passes input to the connection. Until the guest is reached, typed input is discarded, which keeps the detach keys
+// working, and keeps keys from reaching a screen that the user has not seen. Piped input waits, but only for a guest that
+// runs: the firmware or the login prompt of a later one must not get it.
 func (s *session) deliver(ctx context.Context, keys []byte) {
 	for {
 		gate := s.gate.Load()
-		if s.Interactive && !gate.isOpen {
+		isOpen := gate.state == oem.ConsoleConnected || gate.state == stateUnreported
+		if s.Interactive && !isOpen {
 			if slices.Contains(keys, interruptKey) {
 				s.detach()
 			}
 			return
 		}
+		if gate.state == oem.ConsoleWaiting {
+			return
+		}
 		var connection chan<- []byte // blocks while it is nil
-		if gate.isOpen {
+		if isOpen {
 			connection = s.input
 		}
 		select {

@@ -28,7 +28,7 @@ type Options struct {
 	// Notify receives one line of plain text for each change of the connection.
 	Notify func(string)
 	// Interactive means that a person types In: Ctrl-] detaches. While the guest is not reached, Ctrl-C does too,
-	// and other input is discarded. Input that is not interactive waits for the guest.
+	// and other input is discarded. Input that is not interactive waits for a guest that runs.
 	Interactive bool
 	// SilenceLimit is how long the server may send nothing, not even a ping. The default is 20 s, four of its pings.
 	SilenceLimit time.Duration
@@ -54,7 +54,7 @@ func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) 
 	ctx, detach := context.WithCancel(ctx)
 	defer detach()
 	s := &session{Options: o, client: c, address: address, input: make(chan []byte), detach: detach}
-	s.allowInput(false)
+	s.setGate(oem.ConsoleConnecting)
 	go s.readInput(ctx)
 	conn, err := s.connect(ctx, 0)
 	for delay := o.RetryDelay; err == nil; {

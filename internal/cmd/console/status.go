@@ -23,7 +23,7 @@ func (s *session) setStatus(status oem.ConsoleStatus) {
 		return
 	}
 	s.status = status
-	s.allowInput(status.State == oem.ConsoleConnected || status.State == stateUnreported)
+	s.setGate(status.State)
 
 	var howToDetach string
 	if s.Interactive {

@@ -82,14 +82,33 @@ func TestLastingCauseIsReportedOnce(t *testing.T) {
 func TestPipedInputWaitsForTheGuestAndOutputIsUnchanged(t *testing.T) {
 	input := []byte(`{"State":"Waiting"}` + "\xff\x00\x1d\x03")
 	discards := upgradeWithStatus(func(conn *websocket.Conn) {
-		report(conn, oem.ConsoleWaiting)
+		report(conn, oem.ConsoleReconnecting)
 		_ = conn.SetReadDeadline(time.Now().Add(100 * time.Millisecond))
 		_, _, _ = conn.ReadMessage()
 	})
 	var out strings.Builder
 	o := Options{In: bytes.NewReader(input), Out: &out, RetryDelay: time.Millisecond}
-	require.Equal(t, []string{waiting, lost, connected, refused}, attach(t, o, systemWith("/console"), discards, upgrade(echoOnce)))
+	require.Equal(t, []string{failing, lost, connected, refused}, attach(t, o, systemWith("/console"), discards, upgrade(echoOnce)))
 	require.Equal(t, input, []byte(out.String()))
+}
+
+func TestPipedInputNeverReachesAGuestThatStartsLater(t *testing.T) {
+	in, pipe := io.Pipe()
+	server := upgradeWithStatus(func(conn *websocket.Conn) {
+		report(conn, oem.ConsoleWaiting)
+		_, _ = pipe.Write([]byte("password"))
+		_, _ = pipe.Write(nil) // returns once the command has dealt with the password
+		report(conn, oem.ConsoleConnected)
+		echoOnce(conn)
+	})
+	typeOnceConnected := func(line string) {
+		if line == connected {
+			_, _ = pipe.Write([]byte("later"))
+		}
+	}
+	var out strings.Builder
+	attach(t, Options{In: in, Out: &out, Notify: typeOnceConnected}, systemWith("/console"), server)
+	require.Equal(t, "later", out.String())
 }
 
 func TestUserCanDetachUntilTheGuestIsReached(t *testing.T) {
