@@ -49,31 +49,47 @@ func (g Gate) Check(ctx context.Context, plane client.ObjectKey, vmi types.UID) 
 
 var lostRaceRetry = wait.Backoff{Steps: 5, Duration: 10 * time.Millisecond, Jitter: 0.1}
 
-// Admit decides on live objects and, unless dryRun is set, records an allowed eviction. It makes eight API calls and
-// one per disk, and repeats them if another eviction is admitted meanwhile.
-func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID, dryRun bool) (d Decision, err error) {
-	isLostRace := func(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
-	err = apiretry.OnError(lostRaceRetry, isLostRace, func() error {
-		// The Lease is read first: an admission that has expired by now shows in the objects read afterwards.
-		lease, admissions, err := g.readAdmissions(ctx)
-		if err != nil {
-			return err
-		}
-		d, err = g.decide(ctx, liveMembers{g.Client, g.Live}, plane, vmi, admissions)
-		if err != nil {
-			return err
-		}
-		takesMemberDown := d.Member != nil && !d.Problem.Exists()
-		if dryRun || !takesMemberDown {
-			return nil
-		}
-		if err := g.writeClaim(ctx, d); err != nil {
-			return err
-		}
-		admissions[vmi] = g.Now()
-		return g.writeAdmissions(ctx, lease, admissions)
+// Admit decides on live objects and records an allowed eviction. It makes eight API calls and one per disk, and repeats
+// them if another eviction is admitted meanwhile.
+func (g Gate) Admit(ctx context.Context, plane client.ObjectKey, vmi types.UID) (d Decision, err error) {
+	err = apiretry.OnError(lostRaceRetry, isLostRace, func() (err error) {
+		d, err = g.admitOnce(ctx, plane, vmi)
+		return err
 	})
 	return d, err
+}
+
+// DryRun is [Gate.Admit] that stores nothing. It tries the writes too, so that it fails when an eviction would. A lost race
+// is no failure, because its decision was right a moment ago, and nothing is done with it.
+func (g Gate) DryRun(ctx context.Context, plane client.ObjectKey, vmi types.UID) (Decision, error) {
+	g.Client = client.NewDryRunClient(g.Client)
+	d, err := g.admitOnce(ctx, plane, vmi)
+	if isLostRace(err) {
+		return d, nil
+	}
+	return d, err
+}
+
+func isLostRace(err error) bool { return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) }
+
+func (g Gate) admitOnce(ctx context.Context, plane client.ObjectKey, vmi types.UID) (Decision, error) {
+	// The Lease is read first: an admission that has expired by now shows in the objects read afterwards.
+	lease, admissions, err := g.readAdmissions(ctx)
+	if err != nil {
+		return Decision{}, err
+	}
+	d, err := g.decide(ctx, liveMembers{g.Client, g.Live}, plane, vmi, admissions)
+	if err != nil {
+		return Decision{}, err
+	}
+	if takesMemberDown := d.Member != nil && !d.Problem.Exists(); !takesMemberDown {
+		return d, nil
+	}
+	if err := g.writeClaim(ctx, d); err != nil {
+		return d, err
+	}
+	admissions[vmi] = g.Now()
+	return d, g.writeAdmissions(ctx, lease, admissions)
 }
 
 // decide reads the member's own control plane from r, and those that share cordoned nodes from the cache.
@@ -137,7 +153,7 @@ func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Grou
 		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
 	}
 	// The PDB would deny an eviction. The guard does not see our deletions, so this one needs an admission of its own.
-	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance, false)
+	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance)
 	if err != nil || d.Member == nil {
 		return err
 	}

@@ -32,7 +32,12 @@ type guard struct {
 	failures  prometheus.Counter
 	// admitting holds a token during an admission, so that one replica's requests do not conflict on the Lease.
 	admitting chan struct{}
+	// dryRunning does the same for dry runs. They store nothing, so several can run at once, and no eviction waits for them.
+	dryRunning chan struct{}
 }
+
+// maxDryRuns leaves most of the client's rate limit to evictions, while check-drain tries every member on a node.
+const maxDryRuns = 8
 
 func guardFor(mgr manager.Manager, o Options) *guard {
 	return newGuard(mgr.GetClient(), mgr.GetAPIReader(), mgr.GetEventRecorder(markers.Prefix+markers.Controller), o)
@@ -41,7 +46,8 @@ func guardFor(mgr manager.Manager, o Options) *guard {
 func newGuard(cached client.Client, live client.Reader, recorder events.EventRecorder, o Options) *guard {
 	return &guard{
 		gate:   eviction.Gate{Client: cached, Live: live, Namespace: o.Namespace, Now: o.Now},
-		logger: o.Logger, recorder: recorder, admitting: make(chan struct{}, 1),
+		logger: o.Logger, recorder: recorder,
+		admitting: make(chan struct{}, 1), dryRunning: make(chan struct{}, maxDryRuns),
 		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
 		}, []string{"outcome"}),
@@ -190,17 +196,19 @@ func bypassesPDB(d eviction.Decision) bool {
 }
 
 func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, dryRun bool) (eviction.Decision, error) {
+	decide := g.gate.Admit
+	tokens := g.admitting
+	if dryRun {
+		decide = g.gate.DryRun
+		tokens = g.dryRunning
+	}
 	select {
-	case g.admitting <- struct{}{}:
-		defer func() { <-g.admitting }()
+	case tokens <- struct{}{}:
+		defer func() { <-tokens }()
 	case <-ctx.Done():
 		return eviction.Decision{}, fmt.Errorf("too many concurrent evictions: %w", ctx.Err())
 	}
-	gate := g.gate
-	if dryRun { // the write to the Lease is tried too, so that a dry run fails when an eviction would
-		gate.Client = client.NewDryRunClient(gate.Client)
-	}
-	return gate.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, vmi, false)
+	return decide(ctx, group.Key(), vmi)
 }
 
 // deny omits Retry-After: client-go would retry ten times silently before the drain printed the reason.
