@@ -199,17 +199,23 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 		return err
 	}
 	m.ObjectMeta = metav1.ObjectMeta{Name: m.Name} // the rest describes an object that does not exist
-	active, err := c.listActive(ctx, cluster.Hosts)
+	var active []v1alpha1.HostMaintenance
+	var stranded []string
+	oneAtATime := slices.Collect(slices.Chunk(nodes, 1))
+	err = parallel.Do(
+		func() (err error) { active, err = c.listActive(ctx, cluster.Hosts); return err },
+		func() error { c.probeGuard(ctx, cluster); return nil },
+		func() error { stranded = c.describeStranded(ctx, cluster, oneAtATime...); return nil },
+	)
 	if err != nil {
 		return err
 	}
 	c.printOrder(cluster, nodes, m.Spec.AllowDowntime)
-	c.probeGuard(ctx, cluster)
 	for _, other := range active {
 		c.printf("warning: HostMaintenance %s is active, and only one node is under maintenance at a time: %s", other.Name, describeProgress(other.Status))
 	}
 	c.printLines("warning: ", cluster.Warnings(nodes))
-	c.printLines("warning: ", c.describeStranded(ctx, cluster, slices.Collect(slices.Chunk(nodes, 1))...))
+	c.printLines("warning: ", stranded)
 	c.printf("HostMaintenance %s is valid and was not created (dry run)", m.Name)
 	return nil
 }
