@@ -56,7 +56,7 @@ func Start(m Machine, b Behaviour, now time.Time) *Guest {
 
 func (g *Guest) beginBoot(now time.Time, reason string) {
 	if g.boots > 0 {
-		g.printNow(now, "Rebooting.\n\n")
+		g.printNow(now, "Rebooting.\n\n"+clearScreen)
 	}
 	g.boot = g.machine.Boot(g.behaviour.PXETimeout)
 	g.boots++

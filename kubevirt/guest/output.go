@@ -7,6 +7,9 @@ import (
 	"time"
 )
 
+// clearScreen is a form feed. Firmware starts with an empty screen.
+const clearScreen = "\f"
+
 // line is console output that is due at a guest time. Zero means never.
 type line struct {
 	at   time.Time
@@ -27,6 +30,7 @@ type output struct {
 }
 
 // ReadConsole returns the text that the guest has printed since the last call. Lines end with "\n", a prompt does not.
+// A form feed before each reboot's output clears the screen.
 func (g *Guest) ReadConsole(now time.Time) string {
 	g.advance(now)
 	g.printDue(now)
@@ -132,7 +136,7 @@ func (o *output) add(text string) {
 	if o.midLine {
 		text = "\n" + text
 	}
-	o.midLine = !strings.HasSuffix(text, "\n")
+	o.midLine = !strings.HasSuffix(strings.TrimSuffix(text, clearScreen), "\n")
 	o.unread += text
 	o.unread = o.unread[max(0, len(o.unread)-maxLogSize):]
 }

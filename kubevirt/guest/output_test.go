@@ -38,7 +38,7 @@ func TestConsoleOutputFollowsTheBoot(t *testing.T) {
 		"installer": {machine(device("root", guest.Disk, 1, guest.Blank), device("cd", guest.CDROM, 2, guest.Installer)), map[int]string{
 			0:  firmware + fromRoot + "Boot failed: not bootable\n" + installing,
 			10: "Installing the operating system...\n",
-			15: "Installed to disk root.\nRebooting.\n\nSimulated BIOS firmware, boot 2\n" + fromRoot + loading,
+			15: "Installed to disk root.\nRebooting.\n\n\fSimulated BIOS firmware, boot 2\n" + fromRoot + loading,
 			25: login,
 		}},
 		"installer without a disk": {machine(device("other", guest.CDROM, 1, guest.Empty), device("cd", guest.CDROM, 2, guest.Installer)), map[int]string{

@@ -3,9 +3,11 @@ package console
 import (
 	"bytes"
 	"encoding/binary"
+	"image/png"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -90,6 +92,35 @@ func TestScreenWrapsAndScrolls(t *testing.T) {
 	require.Equal(t, &screen{0: "kept", rows - 1: "_"}, layOut([]byte("gone\r\nkept"+strings.Repeat("\r\n", rows-1))))
 }
 
+func TestFormFeedClearsOnlyTheScreen(t *testing.T) {
+	long := strings.Repeat("x", 3*historySize)
+	for name, tc := range map[string]struct {
+		outputs        []string
+		screen, serial string
+	}{
+		"within an output":           {[]string{"old\n", "down\n\fnew\n$ "}, "new\r\n$ ", "old\r\ndown\r\nnew\r\n$ "},
+		"twice":                      {[]string{"a\n\fb\n\fc"}, "c", "a\r\nb\r\nc"},
+		"after the history is full":  {[]string{long, "\fnew"}, "new", long[:historySize] + "new"},
+		"before the history is full": {[]string{"old\f" + long, "!"}, long[:historySize] + "!", long[:historySize] + "!"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			terminal := new(Terminal)
+			for _, output := range tc.outputs {
+				terminal.Update(output, true)
+			}
+			screenshot := httptest.NewRecorder()
+			terminal.ServeScreenshot(screenshot, nil)
+			picture, err := png.Decode(screenshot.Body)
+			require.NoError(t, err)
+			require.True(t, reflect.DeepEqual(layOut([]byte(tc.screen)).draw(), picture), "the screen differs")
+
+			terminal.Close()
+			serial, _ := io.ReadAll(dial(t, terminal.ServeSerial)) // ends without a close frame
+			require.Equal(t, tc.serial, string(serial))
+		})
+	}
+}
+
 func dialVNC(t *testing.T, terminal *Terminal) client {
 	t.Helper()
 	c := dial(t, terminal.ServeVNC)
@@ -169,7 +200,7 @@ func FuzzVNCMessages(f *testing.F) {
 			if message, err := readMessage(r); err != nil || v.handle(message) != nil {
 				return
 			}
-			require.LessOrEqual(t, len(v.update(v.terminal.snapshot().history)), 16+4*width*height)
+			require.LessOrEqual(t, len(v.update(v.terminal.snapshot().onScreen)), 16+4*width*height)
 		}
 	})
 }

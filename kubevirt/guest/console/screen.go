@@ -24,7 +24,7 @@ type screen [rows]string
 // ServeScreenshot responds with a PNG image of the screen.
 func (t *Terminal) ServeScreenshot(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "image/png")
-	_ = png.Encode(w, layOut(t.snapshot().history).draw()) // fails only if the client has left
+	_ = png.Encode(w, layOut(t.snapshot().onScreen).draw()) // fails only if the client has left
 }
 
 // layOut wraps and scrolls output, and appends a cursor.

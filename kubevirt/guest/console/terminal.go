@@ -20,6 +20,7 @@ type Terminal struct {
 	mu         sync.Mutex
 	history    []byte // append-only, so that readers can keep a slice
 	dropped    int    // bytes of output before history
+	clearedAt  int    // bytes of output before the screen was last cleared
 	prompt     string // the guest's unfinished last line
 	typed      int    // columns echoed after the prompt
 	responsive bool
@@ -29,7 +30,8 @@ type Terminal struct {
 	serial, vnc slot
 }
 
-// Update prints the guest's new output, if any, and sets whether input is echoed or discarded.
+// Update prints the guest's new output, if any, and sets whether input is echoed or discarded. A form feed in the
+// output clears the screen, and is not sent to the serial console.
 func (t *Terminal) Update(output string, responsive bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -37,8 +39,13 @@ func (t *Terminal) Update(output string, responsive bool) {
 	if output == "" || t.closed {
 		return
 	}
-	t.prompt, t.typed = output[strings.LastIndexByte(output, '\n')+1:], 0
-	t.write(strings.ReplaceAll(output, "\n", "\r\n"))
+	t.prompt, t.typed = output[strings.LastIndexAny(output, "\n\f")+1:], 0
+	for i, page := range strings.Split(output, "\f") {
+		if i > 0 {
+			t.clearedAt = t.dropped + len(t.history)
+		}
+		t.write(strings.ReplaceAll(page, "\n", "\r\n"))
+	}
 }
 
 // Close ends all connections once they have sent the remaining output.
@@ -98,10 +105,11 @@ func (t *Terminal) notify() {
 
 // snapshot is a Terminal's output at one moment.
 type snapshot struct {
-	history []byte
-	dropped int
-	closed  bool
-	changed <-chan struct{} // closed when the snapshot is out of date
+	history  []byte
+	onScreen []byte // the end of history, since the screen was last cleared
+	dropped  int
+	closed   bool
+	changed  <-chan struct{} // closed when the snapshot is out of date
 }
 
 func (t *Terminal) snapshot() snapshot {
@@ -110,5 +118,6 @@ func (t *Terminal) snapshot() snapshot {
 	if t.changed == nil {
 		t.changed = make(chan struct{})
 	}
-	return snapshot{history: t.history, dropped: t.dropped, closed: t.closed, changed: t.changed}
+	onScreen := t.history[max(0, t.clearedAt-t.dropped):]
+	return snapshot{history: t.history, onScreen: onScreen, dropped: t.dropped, closed: t.closed, changed: t.changed}
 }

@@ -134,7 +134,7 @@ func readMessage(r io.Reader) ([]byte, error) {
 func (v *viewer) send(ctx context.Context, client *stream) {
 	for {
 		s := v.terminal.snapshot()
-		if update := v.update(s.history); (update != nil && client.send(update) != nil) || s.closed {
+		if update := v.update(s.onScreen); (update != nil && client.send(update) != nil) || s.closed {
 			return
 		}
 		select {
