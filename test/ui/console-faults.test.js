@@ -9,7 +9,7 @@ import { alert, button, confirm, link } from './page.js';
 
 /** @typedef {import('./harness.js').Page} Page */
 
-const names = ['unreachable', 'shared', 'restarted', 'blank', 'resized'];
+const names = ['unreachable', 'shared', 'restarted', 'rebooted', 'scrolled'];
 const fleet = names.map((name) => virtualMachine(`cp1.${name}`, { running: true }));
 const binary = process.env.KUBEVIRT_REDFISH_FULL ?? '';
 const server = await startServer({ binary, fleet });
@@ -70,12 +70,20 @@ test('a console in use gives the local time, and says when its user has left', a
   await expectStatus(second, /^No longer in use/);
 });
 
-/** Starts to type more than a test can wait for. @param {Page} page */
-async function startTyping(page) {
+/** More than a test can wait for. */
+const longText = ''.padEnd(10_000, 'the quick brown fox jumps over the lazy dog ');
+
+/** @param {Page} page @param {string} text */
+async function paste(page, text) {
   await eventually(async () => assert.ok(await screenLines(page)));
   await button(page, 'Paste text').click();
-  await page.getByLabel('Text to type').fill(`${'x'.repeat(9_997)}end`);
+  await page.getByLabel('Text to type').fill(text);
   await button(page, 'Type').click();
+}
+
+/** @param {Page} page */
+async function startTyping(page) {
+  await paste(page, longText);
   await page.getByRole('button', { name: 'Stop typing' }).waitFor();
 }
 
@@ -98,41 +106,36 @@ test('a restart stops the typing, and the page still says so after it has reconn
   await stopped.waitFor({ state: 'hidden' });
 });
 
-// The simulator's screen only scrolls at a reboot, so these updates stand for those of QEMU (RFC 6143, section 7.7).
-const updates = {
-  // One rectangle of 640 by 400 pixels in the encoding RRE, which has only a black background.
-  blank: '00000001 0000 0000 0280 0190 00000002 00000000 00000000',
-  // The pseudo-encoding DesktopSize, with 720 by 400 pixels.
-  resized: '00000001 0000 0000 02d0 0190 ffffff21',
-};
+/** @param {Page} page */
+const stoppedByReset = (page) => alert(page, 'as it is when the guest reboots');
 
-/** Runs in the page. At the event `reboot`, each socket receives that event's bytes, and no further update. */
-function interceptSockets() {
-  window.WebSocket = new Proxy(WebSocket, {
-    construct(Socket, [url, protocols]) {
-      const socket = new Socket(url, protocols);
-      let hasRebooted = false;
-      socket.addEventListener('message', (event) => hasRebooted && event.stopImmediatePropagation());
-      window.addEventListener('reboot', (event) => {
-        const data = new Uint8Array(/** @type {CustomEvent} */ (event).detail).buffer;
-        socket.dispatchEvent(new MessageEvent('message', { data }));
-        hasRebooted = true;
-      });
-      return socket;
-    },
+test("a guest's own reboot stops the typing although the banner comes back, and the rest can be typed later", async (t) => {
+  const page = await openConsole(t, server, 'cp1.rebooted/screen');
+  const serial = await openConsole(t, server, 'cp1.rebooted/serial');
+  await expectSerial(serial, /guest login:/);
+  await startTyping(page);
+  await expectSerial(serial, /dog.*fox/s);
+  await server.kubernetes('PATCH', '/apis/kubevirt.io/v1/namespaces/cp1/virtualmachineinstances/rebooted', {
+    metadata: { annotations: { 'guest.kubevirt-redfish.io/do': 'reboot' } },
   });
-}
+  const report = await stoppedByReset(page).innerText();
+  const typed = Number(report.match(/after ([\d,]+) of/)?.[1].replaceAll(',', ''));
+  await button(page, 'Type the rest').click();
+  assert.equal(await page.getByLabel('Text to type').inputValue(), longText.slice(typed));
 
-for (const [name, update] of Object.entries(updates)) {
-  test(`a guest's own reboot stops the typing when the screen is ${name}, and the rest can be typed later`, async (t) => {
-    const bytes = [...Buffer.from(update.replaceAll(' ', ''), 'hex')];
-    const prepare = (/** @type {Page} */ page) => page.addInitScript(interceptSockets);
-    const page = await openConsole(t, server, `cp1.${name}/screen`, { prepare });
-    await startTyping(page);
-    await page.evaluate((detail) => window.dispatchEvent(new CustomEvent('reboot', { detail })), bytes);
-    const report = await alert(page, 'as it does when the guest reboots').innerText();
-    const typed = Number(report.match(/after ([\d,]+) of/)?.[1].replaceAll(',', ''));
-    await button(page, 'Type the rest').click();
-    assert.equal(await page.getByLabel('Text to type').inputValue(), `${'x'.repeat(9_997 - typed)}end`);
-  });
-}
+  await expectSerial(serial, /boot 2.*guest login:/s);
+  await button(page, 'Type').click();
+  await expectSerial(serial, /boot 2.*guest login:.*fox/s);
+  assert.ok(await stoppedByReset(page).isHidden());
+});
+
+test('the typing goes on while the screen scrolls', async (t) => {
+  const page = await openConsole(t, server, 'cp1.scrolled/screen');
+  const serial = await openConsole(t, server, 'cp1.scrolled/serial');
+  await expectSerial(serial, /guest login:/);
+  // The first line leaves the screen's 25 lines at the top, and the second moves up.
+  const [first, second] = ['the quick brown fox jumps over the lazy dog', 'pack my box with five dozen liquor jugs'];
+  await paste(page, `${first}${'\n'.repeat(22)}${second}${'\n'.repeat(8)}end`);
+  await expectSerial(serial, /guest login: end/);
+  assert.ok(await stoppedByReset(page).isHidden());
+});

@@ -2,7 +2,7 @@
 import { confirm } from '../dialog.js';
 import { el, render } from '../dom.js';
 import { field, muted, reportNotice } from '../widgets.js';
-import { watchForReset } from './reset.js';
+import { resetDetector } from './reset.js';
 
 /**
  * @typedef {object} Screen
@@ -116,18 +116,18 @@ export class Keyboard {
     this.#typing = typing;
     const { canvas, alert } = this.#screen;
     const signal = AbortSignal.any([typing.signal, this.#closed.signal]);
-    const stopWatching = watchForReset(canvas, () =>
-      typing.abort('The screen has gone blank or changed its size, as it does when the guest reboots.'),
-    );
+    const wasReset = resetDetector(canvas);
     alert.replaceChildren();
     let typed = 0;
-    for (; typed < text.length && !signal.aborted; typed++) {
+    for (; typed < text.length; typed++) {
+      // Before each key, because a timer of its own could fall behind the keys in a busy or hidden tab.
+      if (await wasReset()) typing.abort("The screen's content has been replaced, as it is when the guest reboots.");
+      if (signal.aborted) break;
       const keys = keysFor(text[typed]);
       this.#press(keys);
       this.#render(Math.floor((100 * typed) / text.length));
       await new Promise((resolve) => setTimeout(resolve, 2 * keys.length * eventMs));
     }
-    stopWatching();
     this.#typing = undefined;
     this.#rest = this.#closed.signal.aborted ? '' : text.slice(typed);
     if (typed < text.length) {
