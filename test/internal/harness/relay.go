@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"context"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -20,7 +21,7 @@ type Relay struct {
 // StartRelay listens on loopback until the test ends, and adds roundTrip to each exchange with the address target.
 func StartRelay(t testing.TB, target string, roundTrip time.Duration) *Relay {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	r := &Relay{Address: listener.Addr().String()}
 	var running sync.WaitGroup
@@ -32,16 +33,16 @@ func StartRelay(t testing.TB, target string, roundTrip time.Duration) *Relay {
 				return
 			}
 			r.Connections.Add(1)
-			running.Go(func() { forward(client, target, roundTrip) })
+			running.Go(func() { forward(t.Context(), client, target, roundTrip) })
 		}
 	})
 	return r
 }
 
-func forward(client net.Conn, target string, roundTrip time.Duration) {
+func forward(ctx context.Context, client net.Conn, target string, roundTrip time.Duration) {
 	defer func() { _ = client.Close() }()
 	time.Sleep(roundTrip) // TCP's handshake, which the kernel has answered at once
-	server, err := net.Dial("tcp", target)
+	server, err := new(net.Dialer).DialContext(ctx, "tcp", target)
 	if err != nil {
 		return
 	}
