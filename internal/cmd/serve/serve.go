@@ -208,7 +208,7 @@ const (
 	// syncingGCPercent applies during the initial sync, when the garbage of decoding makes memory use peak.
 	syncingGCPercent = 65
 	// servingGCPercent applies afterwards. A higher one saves CPU, but takes a loaded server with 1,000 VMs over 100 MiB.
-	servingGCPercent = 150
+	servingGCPercent = 125
 )
 
 // setGCPercent sets the GC target, unless GOGC is set.
