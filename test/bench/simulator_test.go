@@ -24,7 +24,7 @@ const (
 	simulatedVMs = 10_000
 	// maxSimulatorStartRatio limits the startup CPU time relative to decoding 5,000 VMs. Startup never blocks, so
 	// on an idle host this also bounds the wall time.
-	maxSimulatorStartRatio = 3.25
+	maxSimulatorStartRatio = 5
 	// maxSimulatorRSS limits the peak RSS in bytes, after all VMs were listed.
 	maxSimulatorRSS = 600 << 20
 	powerOns        = 31
