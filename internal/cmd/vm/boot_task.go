@@ -136,7 +136,7 @@ func (b *bootOperation) waitForTask(ctx context.Context, monitor string) error {
 		if task.TaskMonitor == "" {
 			return true, nil
 		}
-		b.report(describeTask(task))
+		b.reportWait(describeTask(task))
 		if b.uploads == nil {
 			return false, nil
 		}

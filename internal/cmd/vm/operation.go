@@ -120,6 +120,8 @@ type tracker struct {
 	isUnchecked bool
 	// outlook says what the VM will do after the change, or is "".
 	outlook string
+	// waitingFor is the last line of [tracker.reportWait].
+	waitingFor string
 	// warnings have been printed.
 	warnings []string
 }
@@ -132,6 +134,9 @@ func (t *tracker) perform(ctx context.Context) error {
 		}
 	}
 	if err := t.operation.run(ctx); err != nil {
+		if wasCutShort := ctx.Err() != nil && t.waitingFor != ""; wasCutShort { // among many VMs, that line is far up
+			return fmt.Errorf("%w (last progress: %s)", err, t.waitingFor)
+		}
 		return err
 	}
 	after, _ := t.getSystem(ctx) // the change has succeeded in any case

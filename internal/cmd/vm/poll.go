@@ -45,6 +45,12 @@ func (t *tracker) pollFor(ctx context.Context, limit time.Duration, isDone attem
 	return cmp.Or(lastErr, err)
 }
 
+// reportWait prints why a poll has found the VM unfinished.
+func (t *tracker) reportWait(line string) {
+	t.waitingFor = line
+	t.report(line)
+}
+
 // awaitReplicas follows a change, so that the first poll does not find the state before it. The poll reports an end of ctx.
 func awaitReplicas(ctx context.Context) { _ = cmdutil.Sleep(ctx, pollInterval) }
 

@@ -68,7 +68,7 @@ func (r *resetOperation) wait(ctx context.Context) error {
 		if system.PowerState == redfish.PowerOff {
 			return false, errors.New(system.Status.Conditions.appendTo("the VM is off"))
 		}
-		r.report(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
+		r.reportWait(system.Status.Conditions.appendTo("waiting; the power state is " + system.power()))
 		return false, nil
 	}))
 }

@@ -42,7 +42,9 @@ func TestRestartDoesNotTakeTheOldGuestForTheNewOne(t *testing.T) {
 	s := newTestEnv(t, respondIf(http.StatusNoContent, func(r *http.Request) bool { return r.Method == http.MethodPost && ignore.Load() }))
 	require.Regexp(t, "prod-0: On\n$", s.run(t, "power on vm/prod-0"))
 	ignore.Store(true)
-	require.Contains(t, s.runUntil(t.Context(), t, "power restart prod --member prod-0 --force", "waiting; the power state is On"), "the BMC has accepted the reset")
+	out := s.runUntil(t.Context(), t, "power restart prod --member prod-0 --force", "waiting; the power state is On")
+	require.Contains(t, out, "the BMC has accepted the reset")
+	require.Regexp(t, `prod-0: failed: .*\(last progress: waiting; the power state is On`, out, "among many VMs, that line is far up")
 }
 
 func TestPowerChangesNothingUnlessAllMembersAnswer(t *testing.T) {
