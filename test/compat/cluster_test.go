@@ -211,6 +211,8 @@ func (c *cluster) startProxy(t *testing.T, simulator *sim.Server) {
 		toSimulator = append(toSimulator, createdBy+uid, createdBy+string(live.GetUID()))
 	}
 	c.mux.Handle("/", &replacingProxy{direct, strings.NewReplacer(toSimulator...), strings.NewReplacer(toCaptured...)})
+	// The replacing proxy cannot carry a WebSocket.
+	c.mux.Handle("/apis/subresources.kubevirt.io/v1/namespaces/{namespace}/virtualmachineinstances/{name}/console", harness.APIProxy(t, simulator.RESTConfig()))
 	c.api = harness.Client{URL: harness.Serve(t, c.mux).URL}
 	c.kubeconfig = harness.KubeconfigFile(t, &rest.Config{Host: c.api.URL})
 }
