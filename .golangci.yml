@@ -57,7 +57,7 @@ linters:
           files: [$all, "!$test"]
           deny:
             - pkg: k8s.io/client-go/util/retry
-              desc: it hides context errors; use kubevirt/apiretry
+              desc: it hides context errors; use internal/apiretry
         guest:
           files: ["**/kubevirt/guest/*.go", "!$test"]
           allow: [$gostd]

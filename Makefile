@@ -3,7 +3,7 @@ GO      ?= go
 # The path of a tool that tools/go.mod pins. It is built on first use.
 tool     = "$$($(GO) tool -C tools -n $(1))"
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
-LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd.version=$(VERSION)
+LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli.version=$(VERSION)
 HELM    ?= "$$($(GO) tool -C tools/helm -n helm)"
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
@@ -34,8 +34,8 @@ FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|compat/com
 # The program that the tests start. Without it, each package builds its own.
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 # The packages in which concurrent requests share state. CI runs these under the race detector, and the controllers on the lab.
-CONCURRENT = ./redfish ./auth/... ./controlplane/guard ./internal/imagesource ./kubevirt/notify \
-	$(addprefix ./internal/,audit coalesce logging permission) \
+CONCURRENT = ./redfish ./redfish/audit ./auth/... ./cmd/logging ./controlplane/guard ./controlplane/permission \
+	./internal/coalesce ./internal/imagesource ./kubevirt/notify \
 	$(addprefix ./kubevirt/internal/,apply informer kubeapi media recorder secretstore store)
 # Most of the backend's tests send one request at a time. CI runs only these under the race detector, and `make race` all.
 RACING_TESTS = Concurrent|Competing|Replica|Watch
@@ -236,7 +236,7 @@ test-distro: ## install Debian on a real guest with debian-installer (needs root
 
 # Checks of the web UI. They need Node.js 26; test-ui and bench-ui also need Chromium.
 UI_TOOLS = test/ui/node_modules/.package-lock.json
-UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../internal/cmd/webui/login/login.js \
+UI_BIOME = cd test/ui && node_modules/.bin/biome check --error-on-warnings . ../../redfish/ui/static ../../cmd/cli/webui/login/login.js \
 	../../tools/site/.vitepress/config.js ../../tools/site/.vitepress/theme
 UI_ENV   = KUBEVIRT_REDFISH='$(CURDIR)/bin/kubevirt-redfish' KUBEVIRT_REDFISH_FULL='$(CURDIR)/bin/kubevirt-redfish-full'
 

@@ -3,7 +3,7 @@ package redfish
 import (
 	"context"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 // ConsoleKind is a way to watch a guest. The values end the consoles' URIs.

@@ -10,9 +10,9 @@ import (
 	"sync"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // fakeBackend is an in-memory Backend that enforces grants.

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // Machine is an immutable snapshot of a VM that the caller may see.

@@ -3,8 +3,8 @@ package redfish
 import (
 	"net/url"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // MediaID is the Id of a virtual media device.

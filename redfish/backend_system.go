@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // System describes a VM as its guest sees it. Unknown values are zero, and are rendered as null or omitted.

@@ -11,8 +11,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 const (

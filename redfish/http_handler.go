@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 // route is a URI pattern and its handlers.

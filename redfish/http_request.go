@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // request holds the state of one HTTP request. It wraps the ResponseWriter to capture the response for the log.

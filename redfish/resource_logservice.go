@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 // A System logs its VM's Kubernetes Events; a Manager logs write requests.

@@ -7,8 +7,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memorylimit"
 )
 
@@ -17,12 +17,12 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	build := cmd.CurrentBuild()
+	build := cli.CurrentBuild()
 	factory := cmdutil.Factory{
 		Version:  build.Version,
 		Revision: build.Revision,
 		Env:      os.LookupEnv, //nolint:forbidigo // this is main
 	}
 	go memorylimit.Follow(ctx, os.DirFS("/"), factory.Env)
-	return cmd.Run(ctx, os.Args[1:], cmd.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
+	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
 }

@@ -13,10 +13,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/apiretry"
 )
 
 // Gate admits evictions. All fields are required.

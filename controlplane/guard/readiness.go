@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/permission"
 )
 
 const permissionInterval = time.Minute

@@ -14,7 +14,7 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/permission"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/permission"
 )
 
 // withoutLeaseUpdates answers access reviews.

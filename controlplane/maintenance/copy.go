@@ -2,8 +2,8 @@ package maintenance
 
 import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	stored "github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // isCopy reports whether m was restored from a backup, or applied from an export. Both drop the status, which is all that

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy/network"
 )
 
 func FuzzAddresses(f *testing.F) {

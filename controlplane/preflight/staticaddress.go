@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy/network"
 )
 
 // staticAddressesOf returns the canonical addresses of members and workers.

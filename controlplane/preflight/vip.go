@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/network"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy/network"
 )
 
 func canonicalIPs(ips []v1alpha1.IP) (addresses []string) {

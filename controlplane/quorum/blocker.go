@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // blocker is why a member may not be taken down now. A nil blocker means that it may.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.

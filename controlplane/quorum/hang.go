@@ -1,8 +1,8 @@
 package quorum
 
 import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // failsGuestCheck reports whether a guest that is not paused, and runs on its own data, does not respond.

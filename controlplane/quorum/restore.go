@@ -3,7 +3,7 @@ package quorum
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 )
 
 // assessDisks sets the members' Evidence. Restored disks need no confirmation if the whole control plane was restored, or

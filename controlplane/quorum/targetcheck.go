@@ -1,8 +1,8 @@
 package quorum
 
 import (
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // targetCheck is what the target cluster says about a member's guest, apart from any checks of the hosting cluster.

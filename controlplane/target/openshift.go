@@ -6,7 +6,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
 func (s *snapshot) isOpenShift() bool { return s.etcd.Metadata.Name != "" }

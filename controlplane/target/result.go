@@ -1,7 +1,7 @@
 package target
 
 import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
 // severity orders the results about a member.

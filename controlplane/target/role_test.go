@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
 // The roles are those of k3s, whose server RKE2 uses too. In k3s 144f5ad33319, pkg/etcd/metadata_controller.go gives the

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/problem"
 )
 
 // poll is the result of one query of a target cluster.

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 )
 
 // certificateInterval is short beside the minute that the kubelet takes to update a mounted Secret.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 // FuzzCredentialScanAgreesWithTheEncoder matters because a wrong owner revokes another control plane's logins.

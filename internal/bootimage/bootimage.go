@@ -1,12 +1,12 @@
 // Package bootimage holds what the protocol, the backend and the commands share about the action KubeVirt.BootImage.
-// docs/reference/boot-image.md specifies the action. The package imports only internal/risk.
+// docs/reference/boot-image.md specifies the action. The package imports only redfish/risk.
 package bootimage
 
 import (
 	"net/url"
 	"strings"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // Action is the name of the action.

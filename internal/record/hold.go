@@ -3,7 +3,7 @@ package record
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 // HoldAnnotation holds a [Hold].

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // InstallationAnnotation holds an [Installation]. The server writes it, and removes it when its VMI has ended. On a VM

@@ -1,6 +1,6 @@
 package record
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 
 // RunStrategy is a VM's run strategy.
 type RunStrategy string

@@ -1,14 +1,14 @@
 // Package record defines what the server, the controller and the commands store on a VM for one another, and what
 // they conclude from that and from the marks that Kubernetes, KubeVirt and CDI leave on its claims.
 //
-// It does no I/O, and imports only kubevirt/markers and internal/text. Read first: [Intent], [PendingStart],
+// It does no I/O, and imports only internal/markers and internal/text. Read first: [Intent], [PendingStart],
 // [Installation], [PlainVM].
 package record
 
 import (
 	"encoding/json"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 // BootRecordAnnotation, on a VM's template, holds what undoes the server's changes of the boot settings. It belongs to

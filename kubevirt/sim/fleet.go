@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/kubernetes/scheme"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/resource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim/internal/virt"

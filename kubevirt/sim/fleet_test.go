@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 )
 
 func TestSavedFormsGiveTheSameFleet(t *testing.T) {

@@ -1,7 +1,7 @@
 // Package oem holds the JSON types of Oem.KubeVirt and of a console's status. The server encodes them and the commands
 // decode them, so the two cannot disagree about a name. The JSON Schema in package schemas describes Oem.KubeVirt too.
 //
-// The package imports only internal/risk and internal/remedy.
+// The package imports only redfish/risk and internal/remedy.
 //
 // Read first: [Object], [System], [Refusal].
 package oem

@@ -1,6 +1,6 @@
 package oem
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+import "github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 
 // Parameters is Oem.KubeVirt of a request.
 type Parameters struct {

@@ -2,7 +2,7 @@ package oem
 
 import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // Refusal is Oem.KubeVirt of an error's first message. It has the parts that a client shows to a person.

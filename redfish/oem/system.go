@@ -1,6 +1,6 @@
 package oem
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
+import "github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 
 // System is Oem.KubeVirt of a ComputerSystem. A backend leaves the type, the addresses and the URIs to the service.
 type System struct {

@@ -20,7 +20,7 @@ const (
 	module  = "github.com/kubevirt-redfish/kubevirt-redfish/"
 	backend = "kubevirt/internal/"
 	// commands is the root command. Each package below it, except cmdutil and its packages, implements commands.
-	commands = "internal/cmd"
+	commands = "cmd/cli"
 	cmdutil  = commands + "/cmdutil"
 	// oemTypes is shared with the clients of the protocol, so a rule against redfish does not cover it.
 	oemTypes = "redfish/oem"
@@ -33,8 +33,8 @@ var (
 	withoutIO = []string{
 		backend + "model", backend + "plan", backend + "render", backend + "consent", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
 		"controlplane/capacity",
-		"internal/bootorder", "internal/harvester", "internal/member", "internal/record", "internal/risk", "internal/remedy", "redfish/oem",
-		"internal/network", "internal/nodedrain", "internal/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
+		"internal/bootorder", "internal/harvester", "controlplane/member", "internal/record", "redfish/risk", "internal/remedy", "redfish/oem",
+		"vmpolicy/network", "internal/nodedrain", "controlplane/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
 		cmdutil + "/vmsize",
 	}
 )
@@ -45,9 +45,9 @@ func TestForbiddenDependencies(t *testing.T) {
 		"the protocol is independent of the platform": {[]string{"redfish", "auth"}, append([]string{"kubevirt"}, kubernetes...)},
 		"auth is independent of the protocol":         {[]string{"auth"}, []string{"redfish"}},
 		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
-			"redfish", "auth", "kubevirt/internal", "kubevirt/markers", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
+			"redfish", "auth", "kubevirt/internal", "internal/markers", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
 		}},
-		"leaf packages do not use Kubernetes": {[]string{"internal/imagesource", "kubevirt/guest", "kubevirt/importer", "kubevirt/inputfile", "kubevirt/markers"}, kubernetes},
+		"leaf packages do not use Kubernetes": {[]string{"internal/imagesource", "kubevirt/guest", "kubevirt/importer", "internal/inputfile", "internal/markers"}, kubernetes},
 		"pure packages have no API client":    {withoutIO, apiClients},
 		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd", commands}},
 		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd", commands}},
@@ -56,7 +56,7 @@ func TestForbiddenDependencies(t *testing.T) {
 		},
 		"the binary has no test code": {
 			[]string{"cmd/kubevirt-redfish"}, []string{
-				"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "internal/testsecret",
+				"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "test/testsecret",
 				cmdutil + "/members/memberstest",
 			},
 		},
@@ -64,9 +64,9 @@ func TestForbiddenDependencies(t *testing.T) {
 			[]string{"cmd/kubevirt-redfish"}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},
 		},
 		"the rules that server and controllers share use neither": {
-			[]string{"internal/bmc", "internal/network"}, []string{"redfish", "kubevirt/internal", "controlplane/hosting", "controlplane/quorum"},
+			[]string{"internal/bmc", "vmpolicy/network"}, []string{"redfish", "kubevirt/internal", "controlplane/hosting", "controlplane/quorum"},
 		},
-		"reading the configuration needs no backend": {[]string{"internal/config"}, []string{"kubevirt/internal"}},
+		"reading the configuration needs no backend": {[]string{"cmd/config"}, []string{"kubevirt/internal"}},
 		"conformance checks use only HTTP":           {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
 	}
 	for name, rule := range rules {
@@ -84,12 +84,12 @@ func TestForbiddenDependencies(t *testing.T) {
 
 func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
 	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "kubevirt/inputfile": {}, "kubevirt/markers": {},
+		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "internal/inputfile": {}, "internal/markers": {},
 		"internal/imagesource": {"internal/iso", "internal/text", "internal/remedy"},
 		"kubevirt/importer":    {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
-		"internal/audit":       {"internal/text"}, "internal/record": {"kubevirt/markers", "internal/remedy", "internal/text"}, "internal/text": {},
-		"internal/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "internal/risk": {"internal/iso", "internal/remedy"},
-		"redfish/oem": {"internal/risk", "internal/iso", "internal/remedy"},
+		"redfish/audit":        {"internal/text"}, "internal/record": {"internal/markers", "internal/remedy", "internal/text"}, "internal/text": {},
+		"vmpolicy/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "redfish/risk": {"internal/iso", "internal/remedy"},
+		"redfish/oem": {"redfish/risk", "internal/iso", "internal/remedy"},
 	} {
 		for _, dep := range lookUp(t, path).Deps {
 			if _, inProject := packages(t)[dep]; inProject {

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -55,7 +55,7 @@ func TestReleasedCommandsAndFlagsAreAccepted(t *testing.T) {
 // allFlagUsages also has the flags that the command's help leaves out.
 func allFlagUsages(t *testing.T, command string) string {
 	t.Helper()
-	c, _, err := cmd.Tree(cmd.Streams{}, cmdutil.Factory{}).Find(strings.Fields(command)[1:])
+	c, _, err := cli.Tree(cli.Streams{}, cmdutil.Factory{}).Find(strings.Fields(command)[1:])
 	require.NoError(t, err)
 	c.Flags().VisitAll(func(f *pflag.Flag) { f.Hidden = false })
 	return c.Flags().FlagUsages()

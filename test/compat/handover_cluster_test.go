@@ -17,8 +17,8 @@ import (
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 	virtclient "kubevirt.io/client-go/kubevirt/typed/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )

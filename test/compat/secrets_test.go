@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testsecret"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/testsecret"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/powercontract"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/powercontract"
 )
 
 // admissionRow is a VM with its expected rejection, which is empty if the VM is admitted.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const causesFile = "internal/problem/cause.go"
+const causesFile = "controlplane/problem/cause.go"
 
 func TestCauseReferenceIsCurrent(t *testing.T) {
 	var out strings.Builder

@@ -12,9 +12,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/kubeconfig"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
 )
 
 func TestCommandReferenceIsCurrent(t *testing.T) {
@@ -44,7 +44,7 @@ func newCommandTree() *cobra.Command {
 		}
 		return "", false
 	}
-	return cmd.Tree(cmd.Streams{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}, cmdutil.Factory{Env: env})
+	return cli.Tree(cli.Streams{In: strings.NewReader(""), Out: io.Discard, Err: io.Discard}, cmdutil.Factory{Env: env})
 }
 
 // leafCommands returns the commands at or below c that have no subcommands, and are visible or in a group.

@@ -19,7 +19,7 @@ func TestLabelReferenceHasEveryKeyOfTheCode(t *testing.T) {
 				return err
 			}
 			prefix := `markers\.Prefix`
-			if path.Dir(name) == "kubevirt/markers" {
+			if path.Dir(name) == "internal/markers" {
 				prefix = `\bPrefix`
 			}
 			keys = append(keys, findAll(`(?:`+prefix+` ?\+ ?"|"kubevirt-redfish\.io/)([a-z-]+)"`, readFile(t, name))...)

@@ -23,7 +23,7 @@ func explainedInStatusPage(t *testing.T, title string) (tables [][]string) {
 }
 
 func TestStatusPageExplainsEveryColumnOfTheCommands(t *testing.T) {
-	files, err := fs.Glob(repository, "internal/cmd/maintain/*.go")
+	files, err := fs.Glob(repository, "cmd/cli/maintain/*.go")
 	require.NoError(t, err)
 	var headers [][]string
 	for _, name := range files {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/cmd/cmdutil/upload"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/upload"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 

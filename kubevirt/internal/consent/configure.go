@@ -3,9 +3,9 @@ package consent
 import (
 	"slices"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // Configure is for a PATCH of the settings. It takes the machine as it is, and as the patch would leave it. An installer

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 // NoteWrites reports each request that may change the cluster with [audit.NoteWrite]. It wraps the transport, so that no

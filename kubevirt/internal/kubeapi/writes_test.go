@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 func TestAnyRequestThatMayWriteIsNotedEvenIfItFails(t *testing.T) {

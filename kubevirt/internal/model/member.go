@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // ControlPlane returns the name of the VM's control plane, or "". m may be nil.

@@ -3,8 +3,8 @@ package model
 import (
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // Annotations by which users name a VM for inventory tools. KubeVirt has these SMBIOS fields only for the whole cluster.

@@ -3,8 +3,8 @@ package model
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // The wire types declare the JSON fields that are read from API objects. Decoding skips all others, notably

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // bootConditions warn where a guest's reboot differs from that of a physical server. They do not affect Health.

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 var quorumStates = map[record.QuorumState]oem.Quorum{

@@ -3,9 +3,9 @@ package render
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // This file tells a client why an inserted image does not start.

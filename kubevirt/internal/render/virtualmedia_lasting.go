@@ -3,9 +3,9 @@ package render
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 const sharedStorageRemedy = "Set datavolume.storage_class to a class with ReadWriteMany volumes, and leave datavolume.access_mode empty."

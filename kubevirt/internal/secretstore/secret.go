@@ -21,9 +21,9 @@ import (
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	clientcache "k8s.io/client-go/tools/cache"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 var errDenied = errors.New("permission to write the Secret denied")

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/audit"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
 // ChangeLog caches the changes and the access to consoles that any replica has accepted, for as long as the cluster keeps

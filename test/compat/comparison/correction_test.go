@@ -3,8 +3,8 @@ package comparison
 import (
 	"testing"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
 )
 
 // correction is a deliberate difference from the baseline. It clears the part of a state that may differ.

@@ -7,7 +7,7 @@
 // Read first: [Case], [Cases].
 package planted
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/markers"
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 
 // Base is the control plane that a case changes. Its member starts, although it finds nothing to boot.
 const Base = `

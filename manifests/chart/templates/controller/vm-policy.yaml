@@ -38,7 +38,7 @@
       expression: >-
         variables.after.?dataVolumeTemplates.orValue([]).all(template,
         variables.before.?dataVolumeTemplates.orValue([]).exists(old, old.metadata.name == template.metadata.name))
-    {{- /* internal/cmd/replace/privilege.go has the same list of privileged fields. */}}
+    {{- /* cmd/cli/replace/privilege.go has the same list of privileged fields. */}}
     {{- $unless := "only in a namespace with the label kubevirt-redfish.io/privileged-members=true" }}
     - message: the controller adds a serviceAccount, hostDisk or containerPath volume {{ $unless }}
       expression: >-

@@ -1,0 +1,110 @@
+package connect
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+)
+
+// Options configures [Run].
+type Options struct {
+	// Hosting is the hosting cluster, and Plane the control plane in it.
+	Hosting client.Client
+	Plane   client.ObjectKey
+	Target  *Admin
+	// Server is the https URL at which the controller reaches the target cluster. It defaults to Target's.
+	Server string
+	// Timeout limits the setup, and then the wait for the controller.
+	Timeout time.Duration
+	Out     io.Writer
+}
+
+// Run connects a control plane to its target cluster, and can be repeated. If the controller cannot query the target
+// cluster, it restores the previous settings in the hosting cluster.
+func Run(ctx context.Context, o Options) error {
+	p, err := o.setUp(ctx)
+	if err != nil {
+		return err
+	}
+	o.printf("Waiting for the controller's next check.\n")
+	waiting, cancel := context.WithTimeout(ctx, o.Timeout)
+	defer cancel()
+	members, err := p.waitForVerdicts(waiting, cmdutil.Progress(func(line string) { o.printf("%s\n", line) }))
+	if err != nil {
+		return err
+	}
+	for _, m := range members {
+		if m.Unknown {
+			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", text.Excerpt(m.Problem.String()), p.restore(ctx))
+		}
+	}
+	o.report(p, members)
+	return nil
+}
+
+func (o *Options) setUp(ctx context.Context) (*controlPlane, error) {
+	ctx, cancel := context.WithTimeout(ctx, o.Timeout)
+	defer cancel()
+	p, err := readControlPlane(ctx, o.Hosting, o.Plane)
+	if err != nil {
+		return nil, err
+	}
+	if err := verify(ctx, o.Target.config, p.group); err != nil {
+		return nil, fmt.Errorf("target cluster: %w; nothing was changed", err)
+	}
+	reader, err := o.Target.createReader(ctx, p.group)
+	if err != nil {
+		return nil, fmt.Errorf("target cluster: %w", err)
+	}
+	o.printf("The ServiceAccount %s can check the target cluster.\n", readerKey)
+	kubeconfig, err := encodeKubeconfig(reader, o.Server)
+	if err == nil {
+		err = p.storeKubeconfig(ctx, kubeconfig)
+	}
+	if err != nil {
+		return nil, err
+	}
+	o.printf("Its kubeconfig is in the Secret %s.\n", client.ObjectKeyFromObject(p.secret))
+	return p, p.enableChecks(ctx)
+}
+
+// member is a VM with the controller's verdict.
+type member struct {
+	name string
+	quorum.Verdict
+}
+
+func (o *Options) report(p *controlPlane, members []member) {
+	for _, m := range members {
+		// The first check always has that cause, which says nothing about the target cluster.
+		if m.Problem.Exists() && m.Problem.Cause != problem.TargetNotWatchedYet {
+			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem.String()))
+		}
+	}
+	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
+		o.printf("%s is connected: drains and rollouts now go by the health of its API server and nodes.\n", o.Plane)
+		o.printf("etcd is not verified, because the target cluster does not show its health.\n")
+	} else {
+		o.printf("%s is connected: drains and rollouts now go by the health of its etcd.\n", o.Plane)
+	}
+	if p.group.Target != nil {
+		return
+	}
+	if p.vcp != nil {
+		o.printf("If its manifest is in Git, add this to the spec:\n  health: {target: {secretName: %s}}\n", p.secret.Name)
+	} else {
+		o.printf("If the VMs' manifests are in Git, add this annotation:\n  %s: %s\n", markers.TargetSecret, p.secret.Name)
+	}
+}
+
+func (o *Options) printf(format string, args ...any) { _, _ = fmt.Fprintf(o.Out, format, args...) }

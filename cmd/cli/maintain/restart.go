@@ -1,0 +1,191 @@
+package maintain
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+// RestartOptions configures the command restart.
+type RestartOptions struct {
+	Plane client.ObjectKey
+	// Members defaults to all that are running.
+	Members []string
+	// Timeout is 0 to return without waiting.
+	Timeout time.Duration
+}
+
+// Restart asks the controller to restart members, and waits until they are healthy again. It needs permissions only in
+// the control plane's namespace.
+func (c runner) Restart(ctx context.Context, o RestartOptions) error {
+	r := &restart{runner: c, RestartOptions: o}
+	if err := apiretry.OnConflict(func() error { return r.request(ctx) }); err != nil {
+		return err
+	}
+	c.printf("restart of %s requested", strings.Join(slices.Sorted(maps.Keys(r.requested)), ", "))
+	if r.plane.Spec.Paused {
+		c.printf("warning: spec.paused is set; nothing restarts until it is cleared")
+	}
+	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
+		c.printf("warning: " + noLeader + "the restart waits")
+	}
+	if o.Timeout == 0 {
+		return nil
+	}
+	return r.wait(ctx)
+}
+
+// restart is one run of the command.
+type restart struct {
+	runner
+	RestartOptions
+	plane *v1alpha1.VirtualizedControlPlane
+	// current and requested hold the members' VMIs by name: now, and at the time of the request.
+	current, requested map[string]types.UID
+}
+
+func (r *restart) read(ctx context.Context) error {
+	var plane v1alpha1.VirtualizedControlPlane
+	var vmis kubevirtv1.VirtualMachineInstanceList
+	if err := r.Client.Get(ctx, r.Plane, &plane); err != nil {
+		return fmt.Errorf("namespace %s: %w", r.Plane.Namespace, err)
+	}
+	if err := r.Client.List(ctx, &vmis, client.InNamespace(plane.Namespace)); err != nil {
+		return err
+	}
+	r.plane, r.current = &plane, map[string]types.UID{}
+	for i := range vmis.Items {
+		if vmi := &vmis.Items[i]; !vmi.IsFinal() && quorum.Declared(&plane, vmi.Name) {
+			r.current[vmi.Name] = vmi.UID
+		}
+	}
+	return nil
+}
+
+// request adds the members' VMIs to the annotation, and keeps those of an unfinished earlier request.
+func (r *restart) request(ctx context.Context) (err error) {
+	if err := r.read(ctx); err != nil {
+		return err
+	}
+	if r.requested, err = r.selectMembers(); err != nil {
+		return err
+	}
+	if r.resume() {
+		return nil
+	}
+	var uids []string
+	for name, uid := range r.current {
+		if r.requested[name] != "" || vmpolicy.RestartRequested(r.plane, uid) {
+			uids = append(uids, string(uid))
+		}
+	}
+	slices.Sort(uids)
+	return hosting.Change(ctx, r.Client, r.plane, func(p *v1alpha1.VirtualizedControlPlane) {
+		metav1.SetMetaDataAnnotation(&p.ObjectMeta, markers.Restart, strings.Join(uids, ","))
+	})
+}
+
+// resume reduces a repeated request for all members to those that the earlier one has not restarted yet.
+func (r *restart) resume() bool {
+	pending := maps.Clone(r.current)
+	maps.DeleteFunc(pending, func(_ string, uid types.UID) bool { return !vmpolicy.RestartRequested(r.plane, uid) })
+	if len(r.Members) > 0 || len(pending) == 0 || strings.Count(r.plane.Annotations[markers.Restart], ",")+1 < int(r.plane.Spec.Replicas) {
+		return false
+	}
+	r.requested = pending
+	return true
+}
+
+func (r *restart) selectMembers() (map[string]types.UID, error) {
+	selected := map[string]types.UID{}
+	for _, name := range r.Members {
+		if !quorum.Declared(r.plane, name) {
+			return nil, fmt.Errorf("%q is not a member of %s", name, r.Plane)
+		}
+		if selected[name] = r.current[name]; selected[name] == "" {
+			return nil, fmt.Errorf("%s is not running", name)
+		}
+	}
+	switch {
+	case len(r.current) == 0:
+		return nil, fmt.Errorf("no member of %s is running", r.Plane)
+	case r.plane.Spec.Replicas == 1 && !r.plane.Spec.AllowDowntime:
+		return nil, fmt.Errorf("%s has a single member and would go down; set spec.allowDowntime to allow that", r.Plane)
+	case len(selected) == 0:
+		return r.current, nil
+	default:
+		return selected, nil
+	}
+}
+
+var errRestartCancelled = errors.New("the restart was cancelled: the annotation " + markers.Restart + " has changed")
+
+// wait prints each change of the progress.
+func (r *restart) wait(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, r.Timeout)
+	defer cancel()
+	report := r.newProgress()
+	err := cmdutil.Wait{Interval: time.Second, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
+		if err := r.read(ctx); err != nil {
+			return false, err
+		}
+		if r.isCancelled() {
+			return false, errRestartCancelled
+		}
+		line, done := r.progress()
+		report(line)
+		return done, nil
+	})
+	if err == nil || errors.Is(err, errRestartCancelled) || apierrors.IsNotFound(err) {
+		return err
+	}
+	return fmt.Errorf("%w; stopped waiting, but the restart continues; to cancel it: kubectl annotate vcp -n %s %s %s-",
+		stoppedWaiting(ctx, err), r.Plane.Namespace, r.Plane.Name, markers.Restart)
+}
+
+func (r *restart) isCancelled() bool {
+	for name, uid := range r.requested {
+		if r.current[name] == uid && !vmpolicy.RestartRequested(r.plane, uid) {
+			return true
+		}
+	}
+	return false
+}
+
+// progress counts a member once the status reports its new VMI as healthy.
+func (r *restart) progress() (line string, done bool) {
+	var restarted int
+	for _, m := range r.plane.Status.Members {
+		if old := r.requested[m.Name]; old != "" && m.Instance != old && m.Instance == r.current[m.Name] && m.Phase == v1alpha1.MemberHealthy {
+			restarted++
+		}
+	}
+	progressing := ptr.Deref(meta.FindStatusCondition(r.plane.Status.Conditions, v1alpha1.Progressing), metav1.Condition{})
+	message := cmp.Or(progressing.Message, noStatusMessage)
+	if done = restarted == len(r.requested) && progressing.Reason != v1alpha1.ReasonAddressesLost; done {
+		message = "restarted and healthy"
+	}
+	return fmt.Sprintf("%d/%d %s", restarted, len(r.requested), message), done
+}
