@@ -35,8 +35,8 @@ FAST     = $(SLOWEST) $$($(GO) list -e ./... | grep -vE '/test/(bench|compat/com
 E2E_BINARY ?= $(CURDIR)/bin/kubevirt-redfish
 # The packages in which concurrent requests share state. CI runs these under the race detector, and the controllers on the lab.
 CONCURRENT = ./redfish ./redfish/audit ./auth/... ./cmd/logging ./controlplane/guard ./controlplane/permission \
-	./internal/coalesce ./internal/imagesource ./kubevirt/notify \
-	$(addprefix ./kubevirt/internal/,apply informer kubeapi media recorder secretstore store)
+	./internal/imagesource ./kubevirt/notify \
+	$(addprefix ./kubevirt/internal/,apply informer kubeapi media secretstore store)
 # Most of the backend's tests send one request at a time. CI runs only these under the race detector, and `make race` all.
 RACING_TESTS = Concurrent|Competing|Replica|Watch
 

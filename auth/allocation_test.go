@@ -11,8 +11,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
 )
 
 func BenchmarkAuthenticateVerified(b *testing.B) {
@@ -29,7 +27,7 @@ func BenchmarkAuthenticateVerified(b *testing.B) {
 
 func TestVerifiedRequestsDoNotAllocate(t *testing.T) {
 	a, _, _ := newCountingAuth(t, Options{}, directory(t, operator(hashed(t, "pw-A", bcrypt.MinCost))))
-	for _, ctx := range []context.Context{t.Context(), loginproof.WithLogin(t.Context())} {
+	for _, ctx := range []context.Context{t.Context(), WithConnectionLogin(t.Context())} {
 		r := request(t, "operator1", "pw-A").WithContext(ctx)
 		_, err := a.Authenticate(r)
 		require.NoError(t, err)

@@ -10,8 +10,6 @@ import (
 	"strings"
 
 	"golang.org/x/crypto/bcrypt"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
 )
 
 // maxBasicHeader fits the longest name and password in base64.
@@ -92,7 +90,7 @@ const maxRenewals = 3
 // verify checks a Basic header, and notes the outcome on the request's connection.
 func (a *Authenticator) verify(r *http.Request, header string) (loginResult, error) {
 	c := credentials{key: a.digester.sum(header), header: header, machine: a.targetID(r), from: clientAddr(r)}
-	login := loginproof.LoginOf(r.Context())
+	login := connectionLoginOf(r.Context())
 	c.proved = login.Present(c.key)
 	v, err := a.verifyFresh(r.Context(), &c)
 	if !c.proved {

@@ -8,8 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 )
 
 // unmarked stands for a member's password from 52769e8.
@@ -23,7 +21,7 @@ func withDigest(p Password, text string) Password {
 // newGeneratedEnv has the users of guessTargets, all with a generated password.
 func newGeneratedEnv(t *testing.T, text string) *machineEnv {
 	t.Helper()
-	fromHash, err := HashedPassword(randompassword.Hash(text))
+	fromHash, err := HashedPassword(HashGeneratedPassword(text))
 	require.NoError(t, err)
 	stored := withDigest(hashed(t, text, bcrypt.MinCost), text)
 	return newMachineEnv(t, Options{}, directory(t,
@@ -36,7 +34,7 @@ func newGeneratedEnv(t *testing.T, text string) *machineEnv {
 }
 
 func TestGeneratedPasswordIsNeitherLockedOutNorQueued(t *testing.T) {
-	text := randompassword.Generate()
+	text := GeneratePassword()
 	for kind, target := range guessTargets {
 		t.Run(kind, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -48,14 +46,14 @@ func TestGeneratedPasswordIsNeitherLockedOutNorQueued(t *testing.T) {
 					require.NoError(t, target.try(t.Context(), t, a, from, text))
 				}
 				require.Zero(t, a.compares())
-				require.Equal(t, &LoginError{User: UserName(target.user), Locked: true}, target.try(t.Context(), t, a, attacker, randompassword.Generate()))
+				require.Equal(t, &LoginError{User: UserName(target.user), Locked: true}, target.try(t.Context(), t, a, attacker, GeneratePassword()))
 			})
 		})
 	}
 }
 
 func TestGeneratedPasswordLogsInOnlyWhereItIsSet(t *testing.T) {
-	text := randompassword.Generate()
+	text := GeneratePassword()
 	a := newGeneratedEnv(t, text)
 	for _, machine := range []string{"", "cp1.member", "cp1.neighbour", "cp1.secret"} {
 		visible, _ := a.visibleVMs(t, "member", text, machine)
@@ -64,9 +62,9 @@ func TestGeneratedPasswordLogsInOnlyWhereItIsSet(t *testing.T) {
 	require.NoError(t, loginFrom(t, a.Authenticator, otherClient, "plain", text))
 	require.Error(t, loginFrom(t, a.Authenticator, otherClient, "disabled", text))
 	require.Error(t, loginFrom(t, a.Authenticator, otherClient, "nobody", text))
-	require.Error(t, loginFrom(t, a.Authenticator, otherClient, "hashed", randompassword.Hash(text)))
+	require.Error(t, loginFrom(t, a.Authenticator, otherClient, "hashed", HashGeneratedPassword(text)))
 
-	next := plain(t, randompassword.Generate())
+	next := plain(t, GeneratePassword())
 	a.SetDirectory(directory(t, Account{Name: "plain", Password: next, Role: Operator}))
 	a.store.report([]MachineCredential{vmCredential("member", "member", next)})
 	require.Error(t, loginFrom(t, a.Authenticator, otherClient, "plain", text))
@@ -74,7 +72,7 @@ func TestGeneratedPasswordLogsInOnlyWhereItIsSet(t *testing.T) {
 }
 
 func TestAccountWithAGeneratedPasswordIsNotReportedAsLocked(t *testing.T) {
-	a := newMachineEnv(t, Options{}, directory(t, operator(plain(t, randompassword.Generate()))))
+	a := newMachineEnv(t, Options{}, directory(t, operator(plain(t, GeneratePassword()))))
 	guessTarget{user: "operator1"}.lock(t, a)
 	require.False(t, isLocked(a.Authenticator))
 }
@@ -118,7 +116,7 @@ func TestCopiesOfAGeneratedPasswordKeepWorking(t *testing.T) {
 }
 
 func TestGeneratedPasswordsAddNoWorkAndHaveNoLimit(t *testing.T) {
-	text := randompassword.Generate()
+	text := GeneratePassword()
 	a := newMachineEnv(t, Options{}, &Directory{})
 	var members []MachineCredential
 	for i := range 2 * maxCompared {
@@ -133,7 +131,7 @@ func TestGeneratedPasswordsAddNoWorkAndHaveNoLimit(t *testing.T) {
 }
 
 func TestMalformedHashOfAGeneratedPasswordIsRejected(t *testing.T) {
-	hash := randompassword.Hash(randompassword.Generate())
+	hash := HashGeneratedPassword(GeneratePassword())
 	require.True(t, IsHash(hash))
 	for _, malformed := range []string{hash[:len(hash)-2], hash + "00", hash + "\n", hash[:len(hash)-1] + "x"} {
 		_, err := HashedPassword(malformed)

@@ -8,8 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
 )
 
 const (
@@ -66,7 +64,7 @@ func TestLockoutCanEndEarly(t *testing.T) {
 
 // onConnection returns a function that sends operator1's passwords over one connection.
 func onConnection(t *testing.T, a *Authenticator) func(password string) error {
-	ctx := loginproof.WithLogin(t.Context())
+	ctx := WithConnectionLogin(t.Context())
 	return func(password string) error {
 		_, err := a.Authenticate(request(t, "operator1", password).WithContext(ctx))
 		return err
@@ -94,7 +92,7 @@ func TestLockoutSparesSessionsAndProvedConnections(t *testing.T) {
 
 func TestProvedConnectionKeepsItsVM(t *testing.T) {
 	a, target := newGuessEnv(t), guessTarget{user: "member", machine: "cp1.member"}
-	ctx := loginproof.WithLogin(t.Context())
+	ctx := WithConnectionLogin(t.Context())
 	require.NoError(t, target.try(ctx, t, a, attacker, "pw-A"))
 	target.lock(t, a)
 	require.NoError(t, target.try(ctx, t, a, attacker, "pw-A"))

@@ -13,7 +13,6 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	usertext "github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -49,7 +48,7 @@ func PlainPassword(text string) (Password, error) {
 }
 
 func digestPassword(text []byte) Password {
-	return Password{digest: sha256.Sum256(text), generated: randompassword.IsGenerated(string(text))}
+	return Password{digest: sha256.Sum256(text), generated: IsGeneratedPassword(string(text))}
 }
 
 // saltAndSum is how a hash ends: 22 characters of salt and 31 of the sum, in bcrypt's base64.
@@ -58,7 +57,7 @@ var saltAndSum = regexp.MustCompile(`\$[./A-Za-z0-9]{53}$`)
 // HashedPassword wraps a bcrypt hash ($2a$, $2b$ or $2y$), or the hash that the command hash-password prints for a
 // generated password.
 func HashedPassword(hash string) (Password, error) {
-	if sum := randompassword.ParseHash(hash); sum != nil {
+	if sum := ParseGeneratedHash(hash); sum != nil {
 		return Password{}.WithGeneratedDigest(sum), nil
 	}
 	if !IsHash(hash) {
@@ -98,7 +97,7 @@ func PasswordWarning(text string) string {
 		return "contains a control or invisible character, which clients must send too"
 	case strings.TrimSpace(text) != text:
 		return "starts or ends with white space, which clients must send too"
-	case randompassword.IsDamaged(text):
+	case IsDamagedPassword(text):
 		return "begins like a generated one but fails its checksum, so it can be locked out"
 	case usertext.IsPlaceholder(text):
 		return "looks like a placeholder or an unexpanded variable, and that text logs in"
@@ -108,7 +107,7 @@ func PasswordWarning(text string) string {
 
 // IsHash reports whether the text has the form of a hash for [HashedPassword].
 func IsHash(text string) bool {
-	if randompassword.ParseHash(text) != nil {
+	if ParseGeneratedHash(text) != nil {
 		return true
 	}
 	const length = 60

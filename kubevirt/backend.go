@@ -16,14 +16,12 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootaction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/informer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/reboot"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -71,13 +69,13 @@ type Backend struct {
 	store       *store.Store
 	events      *store.EventLog
 	changes     *store.ChangeLog
-	recorder    *recorder.Recorder
+	recorder    *apply.Recorder
 	informer    *informer.Informer
 	permissions *kubeapi.Permissions
 	client      *apply.Client
 	media       *media.Reconciler
 	reboots     *reboot.Watcher
-	bootActions *bootaction.Runner
+	bootActions *bootActions
 	reconciler  *reconciler
 	metrics     *metrics
 	exposed     exposureState
@@ -140,9 +138,9 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 		OnPatch: b.reportUndoneEdits,
 	}
 	b.media = &media.Reconciler{Client: b.client, NewID: b.NewID, ProbeTimeout: b.LookTimeout, Claims: b.claims, RequeueAfter: b.reconciler.queue.AddAfter}
-	b.recorder = recorder.New(clients.Kube.CoreV1(), b.permissions, b.Logger)
+	b.recorder = apply.NewRecorder(clients.Kube.CoreV1(), b.permissions, b.Logger)
 	b.recorder.OnChange = b.changes.PutLocal
-	b.bootActions = &bootaction.Runner{Client: b.client, Media: b.media, NewID: b.NewID, DataReason: b.dataReason}
+	b.bootActions = &bootActions{Client: b.client, Media: b.media, NewID: b.NewID, DataReason: b.dataReason}
 	b.reboots = &reboot.Watcher{Client: b.client, Recorder: b.recorder, ResetInput: func(ctx context.Context, m *model.Machine) plan.ResetInput {
 		return b.resetInput(ctx, m, b.NewID())
 	}}

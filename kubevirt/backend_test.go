@@ -14,7 +14,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -136,7 +135,7 @@ func TestAmbiguousLegacyIDsAreReported(t *testing.T) {
 	})
 	b.createObject(t, "/api/v1/namespaces", `{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"red"}}`)
 	b.createObject(t, kubeapi.VMPath("red"), strings.Replace(blankVM, `"name":"new"`, `"name":"node-1"`, 1))
-	poll.Until(t, func() bool { return testutil.ToFloat64(b.metrics.ambiguousNames) == 1 }, testwait.Timeout, 20*time.Millisecond)
+	poll.Until(t, func() bool { return testutil.ToFloat64(b.metrics.ambiguousNames) == 1 }, poll.Timeout, 20*time.Millisecond)
 	stop()
 	require.Equal(t, 1, strings.Count(log.String(), "several namespaces"), log.String())
 	require.Contains(t, log.String(), `"system":"node-1","namespaces":["red","cp1"]`)

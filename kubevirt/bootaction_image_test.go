@@ -15,11 +15,10 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -71,7 +70,7 @@ func TestDryRunOfARunningVMListsTheStorageClassesOnce(t *testing.T) {
 	})
 	f.powerOn(t)
 	ctx := context.WithValue(t.Context(), marker{}, true)
-	_, _, err := f.node0(t).BootImage(ctx, redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, bootimage.Options{DryRun: true})
+	_, _, err := f.node0(t).BootImage(ctx, redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{DryRun: true})
 	require.NoError(t, err)
 	require.EqualValues(t, 1, lists.Load())
 }
@@ -88,7 +87,7 @@ func TestSystemReportsWhatTheFirmwareHasDoneWithTheImage(t *testing.T) {
 				poll.Until(t, func() bool {
 					s = f.node0(t).Describe()
 					return s.KubeVirt.Report.ImageBoot.State != risk.ImagePending
-				}, testwait.Timeout, 10*time.Millisecond)
+				}, poll.Timeout, 10*time.Millisecond)
 				require.Equal(t, state, s.KubeVirt.Report.ImageBoot.State)
 				return s
 			}
@@ -125,7 +124,7 @@ func TestDeletedClaimOfARunningGuestIsCritical(t *testing.T) {
 	var announced atomic.Bool
 	defer b.Follow(func(e redfish.VMEvent) { announced.CompareAndSwap(false, e.Health == redfish.HealthCritical) })()
 	require.NoError(t, b.kubeClient(t).CoreV1().PersistentVolumeClaims("cp1").Delete(t.Context(), "node-0-root", metav1.DeleteOptions{}))
-	poll.Until(t, announced.Load, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, announced.Load, poll.Timeout, 5*time.Millisecond)
 	require.Contains(t, b.conditions(t), "PersistentVolumeClaim node-0-root is being deleted")
 	require.True(t, hasRisk(b.node0(t).Describe(), risk.DiskDeleted))
 
@@ -166,7 +165,7 @@ func TestLoginIsNotPassedOnInARedirect(t *testing.T) {
 			b, _ := startClusterWith(t, tc.cluster).startReplicaWith(t, importerMedia())
 			medium := redfish.Medium{Image: repository.URL + "/private.iso", UserName: "me", Password: "s3cret", Verify: new(false)}
 			b.requireOutcome(t, b.insertUnverified(t, redfish.MediaUSB, medium), redfish.TaskCompleted, "")
-			task, _, err := b.systemNamed(t, "node-2").BootImage(t.Context(), medium, redfish.ResetOn, bootimage.Options{})
+			task, _, err := b.systemNamed(t, "node-2").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{})
 			require.NoError(t, err)
 			b.requireOutcome(t, task, redfish.TaskCompleted, "")
 			require.Zero(t, leaks.Load())

@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
@@ -107,7 +107,7 @@ func TestRefusedBootImageWritesNothing(t *testing.T) {
 	f.reset(t, redfish.ResetPause)
 	requireRefusal("/b.iso", redfish.ResetGracefulRestart, redfish.ErrConflict, "paused")
 
-	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, bootimage.Options{DryRun: true})
+	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{DryRun: true})
 	require.NoError(t, err)
 	require.Empty(t, task)
 	f.SetMedia(MediaOptions{})
@@ -188,7 +188,7 @@ func TestBootImageOfAMemberNeedsConsentAndQuorum(t *testing.T) {
 	images := startImageServer(t)
 	_, b := startProtectedMembers(t, "Refuse")
 	boot := func(path string, consent bool) (redfish.TaskID, error) {
-		task, _, err := b.systemNamed(t, "prod-0").BootImage(t.Context(), redfish.Medium{Image: images.URL + path}, redfish.ResetForceRestart, bootimage.Options{OverwriteData: consent})
+		task, _, err := b.systemNamed(t, "prod-0").BootImage(t.Context(), redfish.Medium{Image: images.URL + path}, redfish.ResetForceRestart, oem.BootImageOptions{OverwriteData: consent})
 		return task, err
 	}
 	_, err := boot("/a.iso", false)
@@ -222,7 +222,7 @@ func TestBootImageWorksWithALoginAndTheBuiltInImporter(t *testing.T) {
 	images.serveWithAuth("/private.iso")
 	b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, importerMedia())
 	medium := redfish.Medium{Image: images.URL + "/private.iso", UserName: "me", Password: "s3cret", Verify: new(false)}
-	task, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, bootimage.Options{})
+	task, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{})
 	require.NoError(t, err)
 	b.requireOutcome(t, task, redfish.TaskCompleted, "")
 	b.resetVM(t, "node-1", redfish.ResetForceOff)
@@ -235,7 +235,7 @@ func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 	var clock offsetClock
 	b, _ := startCluster(t).startReplicaWith(t, MediaOptions{AccessMode: "ReadWriteMany", Share: true}, clock.install)
 	volumeFor := func(name, id string) string {
-		options := bootimage.Options{UploadSize: 4096, UploadID: id}
+		options := oem.BootImageOptions{UploadSize: 4096, UploadID: id}
 		task, _, err := b.systemNamed(t, name).BootImage(t.Context(), redfish.Medium{Image: "upload:a.iso"}, redfish.ResetForceRestart, options)
 		require.NoError(t, err)
 		return b.waitForTask(t, task, func(task *redfish.Task) bool { return task.UploadVolume != "" }).UploadVolume

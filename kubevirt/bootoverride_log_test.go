@@ -14,7 +14,6 @@ import (
 	"k8s.io/utils/clock"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -47,7 +46,7 @@ func (b *Backend) boots(t *testing.T) string {
 
 func (b *Backend) waitForBoots(t *testing.T, suffix string) {
 	t.Helper()
-	poll.Until(t, func() bool { return strings.HasSuffix(b.boots(t), suffix) }, testwait.Timeout, 5*time.Millisecond, "boots end with "+suffix)
+	poll.Until(t, func() bool { return strings.HasSuffix(b.boots(t), suffix) }, poll.Timeout, 5*time.Millisecond, "boots end with "+suffix)
 }
 
 func (b *Backend) conditions(t *testing.T) string {
@@ -57,7 +56,7 @@ func (b *Backend) conditions(t *testing.T) string {
 
 func (b *Backend) waitForCondition(t *testing.T, text string) {
 	t.Helper()
-	poll.Until(t, func() bool { return strings.Contains(b.conditions(t), text) }, testwait.Timeout, 5*time.Millisecond, text)
+	poll.Until(t, func() bool { return strings.Contains(b.conditions(t), text) }, poll.Timeout, 5*time.Millisecond, text)
 }
 
 func (b *Backend) liveVM(t *testing.T) *virtv1.VirtualMachine {
@@ -135,7 +134,7 @@ func TestAnotherReplicaFinishesTheRestartOfAnInstaller(t *testing.T) {
 	installer := b.bootFromCD(t, redfish.BootOnce)
 	b.waitForFirstBoot(t)
 	b.triggerGuestAction(t, "reboot")
-	poll.Until(t, hasRecorded.Load, testwait.Timeout, time.Millisecond)
+	poll.Until(t, hasRecorded.Load, poll.Timeout, time.Millisecond)
 	stop()
 	b, _ = s.startReplicaWith(t, loopbackMedia)
 	b.requireBootFromDiskAfter(t, installer)
@@ -256,7 +255,7 @@ func TestSystemWarnsWhereTheLogCannotBeUsed(t *testing.T) {
 			s := startOldCluster(t)
 			prepare(t, s)
 			b, _ := s.startReplicaWith(t, loopbackMedia)
-			poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, testwait.Timeout, time.Millisecond)
+			poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, poll.Timeout, time.Millisecond)
 			require.Contains(t, fmt.Sprint(b.node0(t).Describe().KubeVirt.Report.Risks), setting)
 			b.bootFromCD(t, redfish.BootOnce)
 			warnings := b.conditions(t)
@@ -361,5 +360,5 @@ func TestFailedDetectionAtStartupIsRepeated(t *testing.T) {
 	s.Faults().Add(sim.Rule{Resource: "pods/log", Deny: true})
 	s.Faults().Add(sim.Rule{Verb: "patch", Resource: "virtualmachines", Status: 500, Times: 3})
 	b, _ := s.startReplica(t)
-	poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.node0(t).Describe().KubeVirt.RebootRepeatsInstaller }, poll.Timeout, time.Millisecond)
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -204,7 +203,7 @@ func TestSecureBootFollowsThePersistentEFIStore(t *testing.T) {
 	restartWith(`{"persistent":true,"secureBoot":false}`)
 	require.ErrorIs(t, enable(), redfish.ErrConflict)
 	require.ErrorContains(t, enable(), "persistent-state-for=node-0")
-	poll.Until(t, func() bool { return strings.Contains(s.patchBodies(), "efi-store") }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return strings.Contains(s.patchBodies(), "efi-store") }, poll.Timeout, time.Millisecond)
 
 	restartWith(`{"secureBoot":true}`) // as with kubectl
 	description := b.node0(t).Describe()

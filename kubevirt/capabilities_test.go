@@ -9,7 +9,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -59,11 +58,11 @@ func TestCapabilitiesAreDetectedWhenTheFirstVMAppears(t *testing.T) {
 	poll.Until(t, func() bool {
 		vms, err := s.vmClient("cp1").List(t.Context(), metav1.ListOptions{})
 		return err == nil && len(vms.Items) == 0
-	}, testwait.Timeout, 5*time.Millisecond)
+	}, poll.Timeout, 5*time.Millisecond)
 	b, _ := s.startReplica(t)
-	poll.Until(t, b.reconciler.awaitsFirstVM.Load, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, b.reconciler.awaitsFirstVM.Load, poll.Timeout, 5*time.Millisecond)
 	s.createMember(t, newControlPlane("cp1"), 0)
-	poll.Until(t, func() bool { return b.client.KnownCapabilities("cp1") != nil }, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, func() bool { return b.client.KnownCapabilities("cp1") != nil }, poll.Timeout, 5*time.Millisecond)
 }
 
 func TestFeatureGateDisabledAfterDetection(t *testing.T) {

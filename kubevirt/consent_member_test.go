@@ -9,20 +9,19 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
-var reinstallation = bootimage.Options{Accepted: risk.Accepted{risk.DataOverwritten, risk.GuestRunning}}
+var reinstallation = oem.BootImageOptions{Accepted: risk.Accepted{risk.DataOverwritten, risk.GuestRunning}}
 
 func TestConcurrentResetsWithoutConsentKeepQuorum(t *testing.T) {
 	t.Parallel()
@@ -88,7 +87,7 @@ func TestWholeControlPlaneIsBootedWhenItsImportsEndAtDifferentTimes(t *testing.T
 	t.Parallel()
 	images := startImageServer(t)
 	_, b, names := startDefaultMembers(t, 3)
-	options := bootimage.Options{Accepted: reinstallation.Accepted.With(risk.QuorumLoss)}
+	options := oem.BootImageOptions{Accepted: reinstallation.Accepted.With(risk.QuorumLoss)}
 	var tasks []redfish.TaskID
 	var releases []func()
 	for _, name := range names {
@@ -118,7 +117,7 @@ func TestBlankMembersAreInstalledWithEmptyLists(t *testing.T) {
 		report.Members = names
 		s.setReport(t, b, name, report)
 		releases = append(releases, images.blockDownload("/"+name+".iso"))
-		task, err := b.bootWith(t, name, images.URL+"/"+name+".iso", bootimage.Options{Accepted: acceptNothing})
+		task, err := b.bootWith(t, name, images.URL+"/"+name+".iso", oem.BootImageOptions{Accepted: acceptNothing})
 		require.NoError(t, err)
 		tasks = append(tasks, task)
 	}
@@ -167,7 +166,7 @@ func TestPendingBootImageWaitsWhileTheStateIsUnknown(t *testing.T) {
 			b.waitFor(t, "prod-0", hasStagedVolume)
 			reveal := obscure(t, s, b)
 			release()
-			poll.Until(t, func() bool { return b.isBootDelayed(t, "prod-0") }, testwait.Timeout, time.Millisecond)
+			poll.Until(t, func() bool { return b.isBootDelayed(t, "prod-0") }, poll.Timeout, time.Millisecond)
 			require.True(t, b.systemNamed(t, "prod-0").BootAction().Is(model.ActionImporting))
 			reveal()
 			b.requireOutcome(t, task, redfish.TaskCompleted, "")

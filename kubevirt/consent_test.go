@@ -11,13 +11,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
@@ -225,7 +225,7 @@ func TestOverrideNeedsConsentForADiskThatTheCacheLacks(t *testing.T) {
 	requireUnaccepted(t, err, risk.DataOverwritten)
 }
 
-func (b *Backend) bootWith(t *testing.T, name, image string, options bootimage.Options) (redfish.TaskID, error) {
+func (b *Backend) bootWith(t *testing.T, name, image string, options oem.BootImageOptions) (redfish.TaskID, error) {
 	t.Helper()
 	task, _, err := b.systemNamed(t, name).BootImage(t.Context(), redfish.Medium{Image: image}, redfish.ResetForceRestart, options)
 	return task, err
@@ -238,16 +238,16 @@ func TestBootImageNamesAllUnacceptedRisksAtOnce(t *testing.T) {
 	image := f.images.URL + "/slow.iso"
 	release := f.images.blockDownload("/slow.iso")
 	for _, isDryRun := range []bool{true, false} {
-		_, err := f.bootWith(t, "node-0", image, bootimage.Options{Accepted: acceptNothing, DryRun: isDryRun})
+		_, err := f.bootWith(t, "node-0", image, oem.BootImageOptions{Accepted: acceptNothing, DryRun: isDryRun})
 		requireUnaccepted(t, err, risk.DataOverwritten, risk.GuestRunning)
 	}
-	_, err := f.bootWith(t, "node-0", image, bootimage.Options{Accepted: acceptNothing, OverwriteData: true})
+	_, err := f.bootWith(t, "node-0", image, oem.BootImageOptions{Accepted: acceptNothing, OverwriteData: true})
 	requireUnaccepted(t, err, risk.GuestRunning)
 	require.Nil(t, f.node0(t).BootAction())
 
-	unchecked, err := f.bootWith(t, "node-0", image, bootimage.Options{OverwriteData: true})
+	unchecked, err := f.bootWith(t, "node-0", image, oem.BootImageOptions{OverwriteData: true})
 	require.NoError(t, err)
-	task, err := f.bootWith(t, "node-0", image, bootimage.Options{Accepted: risk.Accepted{risk.GuestRunning}, OverwriteData: true})
+	task, err := f.bootWith(t, "node-0", image, oem.BootImageOptions{Accepted: risk.Accepted{risk.GuestRunning}, OverwriteData: true})
 	require.NoError(t, err)
 	require.NotEqual(t, unchecked, task)
 	release()
@@ -257,13 +257,13 @@ func TestBootImageNamesAllUnacceptedRisksAtOnce(t *testing.T) {
 func TestPendingBootImageDoesNotOverwriteADiskThatWasAttachedMeanwhile(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		options bootimage.Options
+		options oem.BootImageOptions
 		message string
 		remedy  remedy.ID
 	}{
-		"empty list":              {bootimage.Options{Accepted: acceptNothing}, "has not accepted DataOverwritten", remedy.AcceptRisks},
-		"no list":                 {bootimage.Options{}, "node-0-root was added", ""},
-		"consent for other disks": {bootimage.Options{Accepted: acceptOverwrite}, "node-0-root was added", ""},
+		"empty list":              {oem.BootImageOptions{Accepted: acceptNothing}, "has not accepted DataOverwritten", remedy.AcceptRisks},
+		"no list":                 {oem.BootImageOptions{}, "node-0-root was added", ""},
+		"consent for other disks": {oem.BootImageOptions{Accepted: acceptOverwrite}, "node-0-root was added", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -287,7 +287,7 @@ func TestPendingBootImageOfABlankVMIsNoRiskToItself(t *testing.T) {
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{})
 	f.createBlankVM(t)
-	task, err := f.bootWith(t, "new", f.images.URL+"/b.iso", bootimage.Options{Accepted: acceptNothing})
+	task, err := f.bootWith(t, "new", f.images.URL+"/b.iso", oem.BootImageOptions{Accepted: acceptNothing})
 	require.NoError(t, err)
 	f.requireOutcome(t, task, redfish.TaskCompleted, "")
 }

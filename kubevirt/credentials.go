@@ -15,9 +15,9 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/secretstore"
 )
 
@@ -31,7 +31,7 @@ type Credentials struct {
 	// lookup returns the cached machine, or nil. Do not call it under trackMu.
 	lookup       func(model.Key) *model.Machine
 	recordDenied func(kubeapi.Permission, string)
-	recordEvent  func(recorder.Event)
+	recordEvent  func(apply.Event)
 	// declare exposes the VMs for which the controller stores credentials.
 	declare func(map[auth.MachineRef]bool)
 	wake    chan struct{}
@@ -75,7 +75,7 @@ func NewCredentials(client kubernetes.Interface, namespace string, logger *slog.
 	}
 	c := &Credentials{
 		client: client, logger: logger, now: now, lookup: func(model.Key) *model.Machine { return nil },
-		recordDenied: func(kubeapi.Permission, string) {}, recordEvent: func(recorder.Event) {}, wake: make(chan struct{}, 1),
+		recordDenied: func(kubeapi.Permission, string) {}, recordEvent: func(apply.Event) {}, wake: make(chan struct{}, 1),
 		generated: map[model.Key]map[string]auth.MachineCredential{}, tracked: map[model.Key]credentialRef{},
 		secrets: map[model.Key]*credentialSecret{}, notify: func([]auth.MachineCredential) {}, declare: func(map[auth.MachineRef]bool) {},
 	}
@@ -299,7 +299,7 @@ func (c *Credentials) reportCopies(tracked map[model.Key]credentialRef) {
 			continue
 		}
 		c.logger.Warn("a copied VM does not accept its original's login", "namespace", k.Namespace, "system", k.EnhancedID(), "reason", ref.refusal)
-		c.recordEvent(recorder.Event{
+		c.recordEvent(apply.Event{
 			Namespace: k.Namespace, Name: k.Name, UID: ref.uid, At: c.now(), Reason: "RedfishLoginCopied", Message: ref.refusal, IsWarning: true,
 		})
 	}

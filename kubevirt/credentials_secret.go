@@ -18,9 +18,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const (
@@ -155,7 +155,7 @@ func (c *Credentials) readLogin(ctx context.Context, k model.Key) (login, error)
 }
 
 func parseLogin(secret *corev1.Secret) (login, error) {
-	found, err := bmc.VMLogin(secret)
+	found, err := vmpolicy.VMLogin(secret)
 	if err != nil {
 		return login{}, invalidSecretError("the Secret " + err.Error())
 	}

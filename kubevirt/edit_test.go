@@ -12,7 +12,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -49,7 +48,7 @@ func (f *bootFixture) editSpec(t *testing.T, edit func(*vmiSpec)) {
 			f.waitForNode0(t, func(m *model.Machine) bool { return m.VM.Generation >= vm.Generation })
 		}
 		return err == nil
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 }
 
 func mountDrivers(spec *vmiSpec) {
@@ -114,7 +113,7 @@ func TestEveryEditThatIsUndoneLeavesAnEvent(t *testing.T) {
 				require.Contains(t, fmt.Sprint(f.node0(t).Describe().Status.Conditions), tc.condition)
 				f.powerOn(t)
 			}
-			poll.Until(t, func() bool { return f.undoneEdits(t) != "" }, testwait.Timeout, 5*time.Millisecond)
+			poll.Until(t, func() bool { return f.undoneEdits(t) != "" }, poll.Timeout, 5*time.Millisecond)
 			require.Contains(t, f.undoneEdits(t), tc.event)
 			require.NotContains(t, f.undoneEdits(t), "\n", "one edit has one Event")
 			pvc, err := f.kubeClient(t).CoreV1().PersistentVolumeClaims("cp1").Get(t.Context(), "drivers", metav1.GetOptions{})

@@ -14,7 +14,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/secretstore"
@@ -56,7 +55,7 @@ func (s *testCluster) startWithCredentials(t *testing.T, chassis ...auth.Chassis
 	wg.Go(func() { b.Run(t.Context()) })
 	wg.Go(func() { credentials.Run(t.Context()) })
 	t.Cleanup(wg.Wait)
-	poll.Until(t, b.Ready, testwait.Timeout, time.Millisecond)
+	poll.Until(t, b.Ready, poll.Timeout, time.Millisecond)
 	<-started
 	return b
 }
@@ -87,7 +86,7 @@ func TestDeclaredVMNeedsNoChassis(t *testing.T) {
 	_, err = b.Machine(modeltest.Principal("cp1"), "cp1.prod-0")
 	require.ErrorIs(t, err, redfish.ErrNotFound)
 	s.declareVMs(t)
-	poll.Until(t, func() bool { return b.hasSystems(all, "node-1") }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.hasSystems(all, "node-1") }, poll.Timeout, time.Millisecond)
 }
 
 func TestUnsyncedNamespaceDoesNotAffectOthers(t *testing.T) {
@@ -97,13 +96,13 @@ func TestUnsyncedNamespaceDoesNotAffectOthers(t *testing.T) {
 	ref := auth.MachineRef{Namespace: "default", Name: "prod-0", UID: string(s.createMember(t, newControlPlane("default"), 0).UID)}
 	removeFault := s.Faults().Add(sim.Rule{Verb: "list", Resource: "virtualmachineinstances", Latency: time.Hour})
 	s.declareVMs(t, ref)
-	poll.Until(t, func() bool { return b.store.Get(model.Key{Namespace: "default", Name: "prod-0"}) != nil }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.store.Get(model.Key{Namespace: "default", Name: "prod-0"}) != nil }, poll.Timeout, time.Millisecond)
 	require.True(t, b.Ready())
 	require.True(t, b.hasSystems(all, "node-1"))
 	_, err := b.Machine(modeltest.MachinePrincipal(ref), "default.prod-0")
 	require.ErrorIs(t, err, redfish.ErrNotReady, "the VMIs have not synced")
 	removeFault()
-	poll.Until(t, func() bool { return b.hasSystems(all, "node-1", "default.prod-0") }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.hasSystems(all, "node-1", "default.prod-0") }, poll.Timeout, time.Millisecond)
 }
 
 func TestReplicaWithoutVMsIsReady(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -82,7 +81,7 @@ func TestLegacyBesideATargetSwitchesOnlyABlankVM(t *testing.T) {
 	t.Parallel()
 	b, _ := startCluster(t).startReplica(t)
 	b.createBlankVM(t, volatileEFI, "")
-	poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, poll.Timeout, time.Millisecond)
 	withMode := func(uefi bool) error {
 		change := modeltest.BootOverride(redfish.BootOnce, redfish.BootHdd)
 		change.UEFI = &uefi
@@ -131,7 +130,7 @@ func TestEFIVariablesThatCannotBeSeenCountAsStored(t *testing.T) {
 	s := startCluster(t)
 	s.Faults().Add(sim.Rule{Resource: "persistentvolumeclaims", Deny: true})
 	b, _ := s.startReplica(t)
-	poll.Until(t, func() bool { return b.claims("cp1") == nil }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.claims("cp1") == nil }, poll.Timeout, time.Millisecond)
 	b.createBlankVM(t, persistentEFI, "")
 	b.runOnce(t, "new")
 	require.ErrorIs(t, b.systemNamed(t, "new").Configure(t.Context(), legacyMode), redfish.ErrConflict)

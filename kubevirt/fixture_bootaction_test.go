@@ -10,13 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -66,7 +65,7 @@ func (f *bootFixture) preventScheduling(t *testing.T) {
 
 func (f *bootFixture) tryBoot(t *testing.T, path string, resetType redfish.ResetType) (redfish.TaskID, error) {
 	t.Helper()
-	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + path}, resetType, bootimage.Options{})
+	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + path}, resetType, oem.BootImageOptions{})
 	return task, err
 }
 
@@ -103,7 +102,7 @@ func (b *Backend) waitForTask(t *testing.T, id redfish.TaskID, condition func(*r
 		require.NoError(t, err)
 		last = *task
 		return condition(task)
-	}, testwait.Timeout, 5*time.Millisecond, "%+v", &last)
+	}, poll.Timeout, 5*time.Millisecond, "%+v", &last)
 	return &last
 }
 

@@ -15,7 +15,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/importer"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -129,7 +128,7 @@ func hasVolume(m *model.Machine) bool { return m.Volume(redfish.MediaCd) != nil 
 // waitForNoVolumes waits until the cache has no media volumes.
 func (b *Backend) waitForNoVolumes(t *testing.T) {
 	t.Helper()
-	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 0 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 0 }, poll.Timeout, time.Millisecond)
 }
 
 // runImporter is the entry point of the importer's container in the simulator.
@@ -185,5 +184,5 @@ func (b *Backend) waitForCleanup(t *testing.T) {
 		secrets, err := core.Secrets("cp1").List(t.Context(), managed)
 		require.NoError(t, err)
 		return len(pods.Items)+len(pvcs.Items)+len(secrets.Items) == 0
-	}, testwait.Timeout, 10*time.Millisecond)
+	}, poll.Timeout, 10*time.Millisecond)
 }

@@ -25,7 +25,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
@@ -86,7 +85,7 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	opts := Options{
 		Config: config, Exposure: auth.NewExposure([]auth.Chassis{{Name: "cp1", Namespace: "cp1"}}),
 		Logger: slog.New(slog.DiscardHandler), Metrics: prometheus.NewRegistry(), Media: options,
-		LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout, // deadline_test.go covers the defaults
+		LookTimeout: poll.Timeout, ShowTimeout: poll.Timeout, // deadline_test.go covers the defaults
 	}
 	for _, f := range change {
 		f(&opts)
@@ -101,9 +100,9 @@ func (s *testCluster) startReplicaWith(t *testing.T, options MediaOptions, chang
 	wg.Go(func() { b.Run(ctx) })
 	stop = func() { cancel(); wg.Wait() }
 	t.Cleanup(stop)
-	poll.Until(t, b.Ready, testwait.Timeout, time.Millisecond)
+	poll.Until(t, b.Ready, poll.Timeout, time.Millisecond)
 	if options.Importer.Image != "" && !options.Importer.Disabled { // requests that need the built-in importer fail until pods have synced
-		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, testwait.Timeout, time.Millisecond)
+		poll.Until(t, func() bool { return b.store.PodsSynced("cp1") || !b.permissions.ShouldTry(kubeapi.WatchPods, "cp1") }, poll.Timeout, time.Millisecond)
 	}
 	return b, stop
 }
@@ -150,7 +149,7 @@ func (s *testCluster) takeWrites() []string {
 func (s *testCluster) requireWrites(t *testing.T, want ...string) {
 	t.Helper()
 	var got []string
-	poll.Until(t, func() bool { got = append(got, s.takeWrites()...); return len(got) >= len(want) }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { got = append(got, s.takeWrites()...); return len(got) >= len(want) }, poll.Timeout, time.Millisecond)
 	require.ElementsMatch(t, want, got, "concurrent writes can be recorded in any order")
 }
 
@@ -289,7 +288,7 @@ func newStore(chassis []auth.Chassis, vms ...*model.VM) *store.Store {
 // waitForNode0 is waitFor for node-0.
 func (b *Backend) waitForNode0(t *testing.T, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	defer cancel()
 	reached := b.store.Await(ctx, modeltest.Node0, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
 	m := b.store.Get(modeltest.Node0)
@@ -361,7 +360,7 @@ func (b *Backend) systemNamed(t *testing.T, name string) *system {
 func (b *Backend) waitFor(t *testing.T, name string, condition func(m *model.Machine) bool) *model.Machine {
 	t.Helper()
 	k := model.Key{Namespace: "cp1", Name: name}
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	defer cancel()
 	reached := b.store.Await(ctx, k, func(m *model.Machine) bool { return m != nil && m.VM != nil && condition(m) })
 	m := b.store.Get(k)
@@ -394,7 +393,7 @@ func (b *Backend) waitForCapabilities(t *testing.T) model.Capabilities {
 	t.Helper()
 	poll.Until(t, func() bool {
 		return testutil.ToFloat64(b.metrics.requests.WithLabelValues(http.MethodPatch, "200")) > 0 // the first dry run
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 	caps, err := b.client.Capabilities(t.Context(), b.store.Get(modeltest.Node0))
 	require.NoError(t, err)
 	return caps

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -92,7 +91,7 @@ func TestRetainedVolumeThatIsAppliedWithItsVMMayHoldData(t *testing.T) {
 		"spec":{"volumeName":"retained","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}`)
 	for name, want := range map[string]bool{"new": false, "old": true} {
 		m := b.waitFor(t, name, isStopped)
-		poll.Until(t, func() bool { return b.store.IsPVCBound(m.Sibling(name + "-root")) }, testwait.Timeout, 5*time.Millisecond)
+		poll.Until(t, func() bool { return b.store.IsPVCBound(m.Sibling(name + "-root")) }, poll.Timeout, 5*time.Millisecond)
 		require.Equal(t, want, hasRisk(b.systemNamed(t, name).Describe(), risk.DataOverwritten), name)
 	}
 }

@@ -13,7 +13,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -62,7 +61,7 @@ func (l *filteredLog) Read(buffer []byte) (int, error) {
 // waitForFirstBoot waits until the System has stopped warning that a reboot would go unnoticed.
 func (b *Backend) waitForFirstBoot(t *testing.T) {
 	t.Helper()
-	poll.Until(t, func() bool { return !strings.Contains(b.conditions(t), "again") }, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, func() bool { return !strings.Contains(b.conditions(t), "again") }, poll.Timeout, 5*time.Millisecond)
 }
 
 // The pod after a live migration has an empty log.

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -69,7 +68,7 @@ func TestPlainVMIsNoInstallerOnceItsDiskHasBooted(t *testing.T) {
 		o.Config.Wrap(func(next http.RoundTripper) http.RoundTripper { return logRequests{next, &open} })
 	})
 	require.True(t, b.bootBlankVM(t).ShouldFollowLog())
-	poll.Until(t, func() bool { return open.Load() > 0 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return open.Load() > 0 }, poll.Timeout, time.Millisecond)
 
 	installed := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"os",%q:"reboot"}}}`, guest.KeyContentOf+"root", guest.KeyDo)
 	_, err := b.client.Virt.KubevirtV1().VirtualMachineInstances("cp1").Patch(t.Context(), "new", types.MergePatchType, installed, metav1.PatchOptions{})
@@ -77,7 +76,7 @@ func TestPlainVMIsNoInstallerOnceItsDiskHasBooted(t *testing.T) {
 	b.waitFor(t, "new", func(m *model.Machine) bool { return m.InstallerBoot().Disk })
 	require.False(t, b.selectDisk(t, "new"))
 	b.eject(t, "new") // until then, the VMI can fall through to the image
-	poll.Until(t, func() bool { return open.Load() == 0 }, testwait.Timeout, time.Millisecond, "the log has no more to tell")
+	poll.Until(t, func() bool { return open.Load() == 0 }, poll.Timeout, time.Millisecond, "the log has no more to tell")
 }
 
 // Ironic's agent can wait for days between the inspection and the deployment.
@@ -101,5 +100,5 @@ func TestRecordOfAnEarlierReleaseLearnsSinceWhenItsVMIRuns(t *testing.T) {
 	b.patchVM(t, fmt.Sprintf(`{"metadata":{"annotations":{%q:%q}}}`, record.InstallationAnnotation, `{"v":1,"vmi":"`+installer.VMI.UID+`"}`))
 	poll.Until(t, func() bool {
 		return record.ParseInstallation(b.liveVM(t).Annotations[record.InstallationAnnotation]).Since.Equal(installer.VMI.RunningSince)
-	}, testwait.Timeout, 5*time.Millisecond)
+	}, poll.Timeout, 5*time.Millisecond)
 }

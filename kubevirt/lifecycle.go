@@ -14,7 +14,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -194,7 +193,7 @@ func (b *Backend) reportUndoneEdits(m *model.Machine, patched *model.VM) {
 	for _, edit := range m.UndoneEdits(patched) {
 		message := render.UndoneEdit(edit)
 		b.Logger.Warn("undid an edit of the VM", "system", m.EnhancedID(), "namespace", m.Namespace, "reason", message)
-		b.recorder.Record(recorder.Event{
+		b.recorder.Record(apply.Event{
 			Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: b.Now(), Reason: "RedfishEditUndone", Message: message, IsWarning: true,
 		})
 	}

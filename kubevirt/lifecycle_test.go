@@ -14,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -262,7 +261,7 @@ func startLateOutcomeFixture(t *testing.T, strategy model.RunStrategy) *lateOutc
 	stopped := f.waitForNode0(t, hasNoTraceOfAVMI)
 	// No real guest starts and ends within the second in which the previous VMI went away.
 	gone := stopped.VM.Conditions.Find("Ready").Since
-	poll.Until(t, func() bool { return metav1.Now().Unix() > gone.Unix() }, testwait.Timeout, 10*time.Millisecond)
+	poll.Until(t, func() bool { return metav1.Now().Unix() > gone.Unix() }, poll.Timeout, 10*time.Millisecond)
 	finishImport := f.insertSlowImage(t)
 	f.task = f.reset(t, redfish.ResetOn)
 	f.outage.Store(true)
@@ -293,7 +292,7 @@ func TestStartIsNotRepeatedIfItsOutcomeIsStoredLate(t *testing.T) {
 				sent := f.startRequests.Load()
 
 				endGuest(f.bootFixture, t)
-				poll.Until(t, func() bool { return !f.store.Get(modeltest.Node0).IsActive() || f.startRequests.Load() > sent }, testwait.Timeout, time.Millisecond)
+				poll.Until(t, func() bool { return !f.store.Get(modeltest.Node0).IsActive() || f.startRequests.Load() > sent }, poll.Timeout, time.Millisecond)
 				f.outage.Store(false)
 
 				f.requireOutcome(t, f.task, redfish.TaskCompleted, "")
@@ -416,7 +415,7 @@ func TestGuestAfterTheInstallerStaysOffAlthoughNoReplicaSawIt(t *testing.T) {
 			vm, err := c.vmClient("cp1").Get(t.Context(), "node-0", metav1.GetOptions{})
 			require.NoError(t, err)
 			return len(vm.Status.StateChangeRequests) == 0 && condition(vm)
-		}, testwait.Timeout, 10*time.Millisecond)
+		}, poll.Timeout, 10*time.Millisecond)
 	}
 	hasNoVMI := func(vm *virtv1.VirtualMachine) bool { return !vm.Status.Created }
 

@@ -9,15 +9,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -63,7 +62,7 @@ func (b *Backend) bootMemberFromLiveISO(t *testing.T, action string) {
 	images := startImageServer(t)
 	images.serveBytes("/live.iso", iso.Image("GUEST-CONTENT live"))
 	if action == "BootImage" {
-		_, _, err := b.systemNamed(t, "prod-0").BootImage(t.Context(), redfish.Medium{Image: images.URL + "/live.iso"}, redfish.ResetOn, bootimage.Options{})
+		_, _, err := b.systemNamed(t, "prod-0").BootImage(t.Context(), redfish.Medium{Image: images.URL + "/live.iso"}, redfish.ResetOn, oem.BootImageOptions{})
 		require.NoError(t, err)
 		return
 	}
@@ -82,7 +81,7 @@ func (b *Backend) waitForMemberBoots(t *testing.T, count int) *model.Machine {
 		}
 		boots := bootEvent.FindAllStringSubmatch(log.Data[guest.LogField], -1)
 		return len(boots) == count && boots[count-1][1] == markers.CdDisk
-	}, testwait.Timeout, 5*time.Millisecond)
+	}, poll.Timeout, 5*time.Millisecond)
 	return b.waitFor(t, "prod-0", func(m *model.Machine) bool {
 		return isSettledOn(m) && record.ParseInstallation(m.VM.Annotations.InstallerBoot).Describes(m.VMI.UID)
 	})

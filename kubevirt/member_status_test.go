@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
@@ -30,7 +29,7 @@ func (b *Backend) reportOf(t *testing.T, name string) record.MemberReport {
 		poll.Until(t, func() bool {
 			claims[claim], _, _ = b.client.ReadClaimUID(t.Context(), m.Sibling(claim))
 			return claims[claim] != ""
-		}, testwait.Timeout, 5*time.Millisecond)
+		}, poll.Timeout, 5*time.Millisecond)
 	}
 	return record.MemberReport{VM: m.VM.UID, ControlPlane: m.ControlPlane(), Phase: record.MemberOff, Unused: &record.UnusedDisks{Claims: claims}}
 }

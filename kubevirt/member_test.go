@@ -15,7 +15,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -120,7 +119,7 @@ func TestMemberDisksAreNotTreatedAsMedia(t *testing.T) {
 	poll.Until(t, func() bool {
 		writes = append(writes, s.takeWrites()...)
 		return slices.Contains(writes, "DELETE datavolumes")
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 	stop()
 	require.Subset(t, []string{"PATCH virtualmachines", "POST datavolumes", "DELETE datavolumes"}, append(writes, s.takeWrites()...))
 	disks, err := containerizeddataimporter.NewForConfigOrDie(s.RESTConfig()).CdiV1beta1().DataVolumes("cp1").

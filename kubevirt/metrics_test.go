@@ -15,7 +15,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -123,5 +122,5 @@ func TestMissingPermissionsEndWithTheirChassis(t *testing.T) {
 	}
 	require.Equal(t, 1, missing())
 	b.Expose(auth.NewExposure(nil))
-	poll.Until(t, func() bool { return missing() == 0 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return missing() == 0 }, poll.Timeout, time.Millisecond)
 }

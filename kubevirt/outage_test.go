@@ -11,7 +11,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -63,7 +62,7 @@ func TestOffIsNotReportedOverASilentConnection(t *testing.T) {
 	frozen.Store(true)
 	other.resetVM(t, "node-1", redfish.ResetOn)
 	b.waitForPower(t, "node-1", redfish.PowerUnknown)
-	poll.Until(t, func() bool { return testutil.ToFloat64(b.metrics.apiUp) == 0 }, testwait.Timeout, 20*time.Millisecond)
+	poll.Until(t, func() bool { return testutil.ToFloat64(b.metrics.apiUp) == 0 }, poll.Timeout, 20*time.Millisecond)
 }
 
 func TestOffIsNotReportedWithoutBothWatches(t *testing.T) {
@@ -82,7 +81,7 @@ func TestOffIsNotReportedWithoutBothWatches(t *testing.T) {
 			poll.Until(t, func() bool {
 				s.Faults().DropWatches(fault.Resource) // repeatedly, since the watch opens after the replica is ready
 				return b.systemNamed(t, "node-1").Describe().Power == redfish.PowerUnknown
-			}, testwait.Timeout, 20*time.Millisecond)
+			}, poll.Timeout, 20*time.Millisecond)
 			require.True(t, b.waitForNode0(t, (*model.Machine).IsActive).HasVM(), "reads go on")
 			remove()
 			b.waitForPower(t, "node-1", redfish.PowerOff)

@@ -17,7 +17,6 @@ import (
 	virtv1 "kubevirt.io/api/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -172,7 +171,7 @@ func TestForceOffRemovesATrayThatBlocksIt(t *testing.T) {
 	s.patchExternally(t, "KubeVirt", disableHotplug)
 	poll.Until(t, func() bool { // on a busy machine, the removal can take longer than a request waits
 		return b.tryReset(t, "node-1", redfish.ResetForceOff) == nil
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 	b.waitFor(t, "node-1", isStopped)
 }
 

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // untrustedImageWithLongHost returns an image whose certificate only the importer rejects, if CDI may have further CAs.
@@ -29,7 +29,7 @@ func (b *Backend) requireRemedy(t *testing.T, id redfish.TaskID, want remedy.ID)
 func TestLongHostNameDoesNotCutOffTheRemedyOfBootImage(t *testing.T) {
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{}, withCDIProxyCA("user-ca-bundle"))
-	task, _, err := f.node0(t).BootImage(t.Context(), untrustedImageWithLongHost(t), redfish.ResetOn, bootimage.Options{})
+	task, _, err := f.node0(t).BootImage(t.Context(), untrustedImageWithLongHost(t), redfish.ResetOn, oem.BootImageOptions{})
 	require.NoError(t, err)
 	f.requireRemedy(t, task, remedy.TrustImageCA)
 }

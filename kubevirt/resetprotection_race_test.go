@@ -12,11 +12,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -103,7 +103,7 @@ func TestBootImageKeepsTheAcceptedRisksUntilItsRestart(t *testing.T) {
 			images := startImageServer(t)
 			_, b, _ := startDefaultMembers(t, 3)
 			release := images.blockDownload("/slow.iso")
-			options := bootimage.Options{OverwriteData: true, Accepted: c.accepted}
+			options := oem.BootImageOptions{OverwriteData: true, Accepted: c.accepted}
 			task, _, err := b.systemNamed(t, "prod-0").BootImage(t.Context(), redfish.Medium{Image: images.URL + "/slow.iso"}, redfish.ResetForceRestart, options)
 			require.NoError(t, err)
 			b.resetVM(t, "prod-1", redfish.ResetPause)

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/store"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -46,7 +46,7 @@ func (s *system) Events() ([]redfish.PlatformEvent, error) {
 
 // LogChange implements [redfish.Machine] with a Kubernetes Event on the VM.
 func (s *system) LogChange(c redfish.ChangeRecord, entry audit.Entry) {
-	s.backend.recorder.Record(recorder.Event{
+	s.backend.recorder.Record(apply.Event{
 		Namespace: s.Namespace, Name: s.Name, UID: s.VM.UID, Reason: string(c.Reason), Message: c.Message, At: c.At,
 		Audit: &entry, Console: c.Use,
 	})

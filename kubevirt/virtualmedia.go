@@ -3,13 +3,12 @@ package kubevirt
 import (
 	"context"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootaction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/consent"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -24,13 +23,13 @@ func (s *system) InsertMedia(ctx context.Context, device redfish.MediaID, reques
 }
 
 // BootImage begins a KubeVirt.BootImage. It returns the task, or "" for a dry run.
-func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
+func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options oem.BootImageOptions) (redfish.TaskID, oem.BootImageWarnings, error) {
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
-		return "", bootimage.Warnings{}, err
+		return "", oem.BootImageWarnings{}, err
 	}
 	m, err := s.beginChange(ctx)
 	if err != nil {
-		return "", bootimage.Warnings{}, err
+		return "", oem.BootImageWarnings{}, err
 	}
 	options = options.WithOneConsent()
 	reset := s.backend.newBootRequest(resetType, options.Accepted, func(check consent.Check, m *model.Machine) error {
@@ -38,12 +37,12 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 	})
 	warning, err := s.checkReset(ctx, m, reset) // it spares the import; the restart is checked again
 	if err != nil {
-		return "", bootimage.Warnings{}, err
+		return "", oem.BootImageWarnings{}, err
 	}
-	request := &bootaction.Request{BootRequest: media.BootRequest{Options: options, Medium: medium}, Reset: resetType}
+	request := &bootActionRequest{BootRequest: media.BootRequest{BootImageOptions: options, Medium: medium}, Reset: resetType}
 	request.CheckConsent = func(m *model.Machine) error { return s.checkConsent(ctx, m, reset) }
 	task, err := s.backend.bootActions.Begin(ctx, m, request)
-	return task, bootimage.Warnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
+	return task, oem.BootImageWarnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
 }
 
 // AuthorizeMedia returns redfish.ErrDenied if RBAC denies a Kubernetes user InsertMedia.

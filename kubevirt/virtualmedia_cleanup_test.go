@@ -7,7 +7,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -30,7 +29,7 @@ func (b *Backend) waitForCDHealth(t *testing.T, want redfish.Health) (status red
 	poll.Until(t, func() bool {
 		status = b.virtualMedia(t, "node-1", redfish.MediaCd).Status
 		return status.Health == want
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 	return status
 }
 

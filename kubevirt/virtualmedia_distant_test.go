@@ -17,11 +17,11 @@ import (
 	"github.com/stretchr/testify/require"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
@@ -68,12 +68,12 @@ func (a *volumeRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
 type imageRequest func(ctx context.Context, s *system, image string) (warnings string, err error)
 
 func dryRunBoot(ctx context.Context, s *system, image string) (string, error) {
-	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image}, redfish.ResetOn, bootimage.Options{DryRun: true})
+	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image}, redfish.ResetOn, oem.BootImageOptions{DryRun: true})
 	return fmt.Sprint(warnings), err
 }
 
 func bootWithLogin(ctx context.Context, s *system, image string) (string, error) {
-	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image, UserName: "me", Password: "s3cret"}, redfish.ResetOn, bootimage.Options{})
+	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image, UserName: "me", Password: "s3cret"}, redfish.ResetOn, oem.BootImageOptions{})
 	return fmt.Sprint(warnings), err
 }
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 )
 
@@ -73,7 +73,7 @@ func TestBootImageLeavesTheGuestAloneIfTheImporterGetsAFragment(t *testing.T) {
 			before := b.waitFor(t, "node-1", isSettledOn)
 
 			medium := redfish.Medium{Image: images.URL + "/cut.iso", Verify: new(false)}
-			_, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetForceRestart, bootimage.Options{})
+			_, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetForceRestart, oem.BootImageOptions{})
 			require.NoError(t, err)
 			m := b.waitFor(t, "node-1", func(m *model.Machine) bool {
 				return m.BootAction().Is(model.ActionFailed) || m.Medium(redfish.MediaCd).Is(model.MediaReady)

@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -201,11 +200,11 @@ func TestOrphanedImporterIsDeleted(t *testing.T) {
 	require.NoError(t, err)
 	b.eject(t, "node-1")
 	b.waitForCleanup(t)
-	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 0 }, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 0 }, poll.Timeout, 5*time.Millisecond)
 	orphan.ObjectMeta = metav1.ObjectMeta{Name: orphan.Name, Labels: orphan.Labels, OwnerReferences: orphan.OwnerReferences}
 	_, err = pods.Create(t.Context(), orphan, metav1.CreateOptions{})
 	require.NoError(t, err)
-	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 1 }, testwait.Timeout, 5*time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.PodKeys("cp1")) == 1 }, poll.Timeout, 5*time.Millisecond)
 	b.reconciler.reconcile(t.Context(), clusterKey)
 	require.Len(t, b.store.PodKeys("cp1"), 1, "its PVC may not be cached yet")
 	clock.offset.Store(int64(model.OrphanAge))
@@ -333,7 +332,7 @@ func TestImporterRunsTheImageOfTheServerPod(t *testing.T) {
 	images.blockDownload("/slow.iso")
 	options.Unverified, options.Importer.ServerPod = true, types.NamespacedName{Namespace: "default", Name: "server"}
 	b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, options)
-	poll.Until(t, func() bool { return b.store.PodsSynced("cp1") }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return b.store.PodsSynced("cp1") }, poll.Timeout, time.Millisecond)
 	_, err := b.node0(t).InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: images.URL + "/slow.iso"})
 	require.ErrorContains(t, err, "datavolume.importer_image")
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -66,7 +65,7 @@ func TestImageThatEndsLiveMigrationIsPredictedAndReportedUntilTheGuestLosesIt(t 
 				isBound := b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"})
 				message := b.migrationRisk(t)
 				return isBound && strings.Contains(message, tc.want) && (tc.want != "" || message == "")
-			}, testwait.Timeout, time.Millisecond)
+			}, poll.Timeout, time.Millisecond)
 
 			conditions := func() string { return fmt.Sprint(b.systemNamed(t, "new").Describe().Status.Conditions) }
 			b.insert(t, "new", startImageServer(t).URL+"/a.iso")

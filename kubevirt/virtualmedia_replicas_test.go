@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -110,7 +109,7 @@ func TestSlowInsertKeepsTheSameImageThatAnotherRequestHasImportedMeanwhile(t *te
 				slowTask, err = system.InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: image})
 				return err
 			})
-			poll.Until(t, func() bool { return !holdsNextRequest.Load() }, testwait.Timeout, time.Millisecond)
+			poll.Until(t, func() bool { return !holdsNextRequest.Load() }, poll.Timeout, time.Millisecond)
 			fast.requireOutcome(t, fast.insert(t, "node-0", image), redfish.TaskCompleted, "")
 			close(released)
 

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -169,7 +168,7 @@ func TestStartThatBeginsToWaitDuringTheProbeFailsWithIt(t *testing.T) {
 	})
 	b.selectCD(t)
 	b.insert(t, "node-1", images.URL+"/gone.iso")
-	poll.Until(t, func() bool { return requests.Load() > 2 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return requests.Load() > 2 }, poll.Timeout, time.Millisecond)
 	b.resetVM(t, "node-1", redfish.ResetOn)
 	close(waiting)
 

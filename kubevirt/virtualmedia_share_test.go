@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -51,7 +50,7 @@ func (b *Backend) waitForUserCounts(t *testing.T, want ...int) {
 		}
 		slices.Sort(got)
 		return slices.Equal(got, want)
-	}, testwait.Timeout, time.Millisecond, "user counts: %v", b.volumeUserCounts())
+	}, poll.Timeout, time.Millisecond, "user counts: %v", b.volumeUserCounts())
 }
 
 func TestVMsShareOneImport(t *testing.T) {
@@ -404,7 +403,7 @@ func TestConcurrentInsertsAndEjectsKeepVolumesConsistent(t *testing.T) {
 		}
 	}
 	for _, name := range fleetVMs {
-		poll.Until(t, func() bool { return two.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd, nil) == nil }, testwait.Timeout, time.Millisecond)
+		poll.Until(t, func() bool { return two.systemNamed(t, name).EjectMedia(t.Context(), redfish.MediaCd, nil) == nil }, poll.Timeout, time.Millisecond)
 	}
 	one.waitForNoVolumes(t)
 	two.waitForNoVolumes(t)

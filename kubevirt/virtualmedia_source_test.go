@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -257,7 +256,7 @@ func TestImageCredentialsAreInASecretOwnedByTheVolume(t *testing.T) {
 	poll.Until(t, func() bool {
 		remaining, err := secrets.List(t.Context(), metav1.ListOptions{LabelSelector: "app.kubernetes.io/managed-by=kubevirt-redfish"})
 		return err == nil && len(remaining.Items) == 0
-	}, testwait.Timeout, 10*time.Millisecond)
+	}, poll.Timeout, 10*time.Millisecond)
 	require.NotContains(t, s.patchBodies(), "s3cret")
 }
 

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -81,7 +80,7 @@ func TestMediumFollowsTheStorageProfileAndTheDisks(t *testing.T) {
 			b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, options)
 			b.createClass(t, tc.annotations, tc.parameters, tc.profile)
 			b.createObject(t, kubeapi.VMPath("cp1"), strings.Replace(blankVM, `"storage":{`, `"storage":{`+tc.disk, 1))
-			poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, testwait.Timeout, time.Millisecond)
+			poll.Until(t, func() bool { return b.store.IsPVCBound(model.Key{Namespace: "cp1", Name: "new-root"}) }, poll.Timeout, time.Millisecond)
 			b.waitFor(t, "new", isStopped)
 			for importer, images := range map[string]*imageServer{"CDI": startImageServer(t), "built-in": startTLSImageServer(t)} {
 				b.insert(t, "new", images.URL+"/a.iso")

@@ -16,7 +16,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -206,7 +205,7 @@ func TestVolumeIsDeletedWithItsVM(t *testing.T) {
 	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
 	b.waitFor(t, "node-2", hasCDState(model.MediaReady))
 	require.NoError(t, b.client.Virt.KubevirtV1().VirtualMachines("cp1").Delete(t.Context(), "node-1", metav1.DeleteOptions{}))
-	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 1 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return len(b.store.VolumeKeys("cp1")) == 1 }, poll.Timeout, time.Millisecond)
 	require.True(t, b.virtualMedia(t, "node-2", redfish.MediaCd).Inserted, "the other VM keeps its medium")
 }
 

@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 func TestOnlyTheClientSendsALoginToAnUnverifiedSource(t *testing.T) {
@@ -34,7 +34,7 @@ func TestOnlyTheClientSendsALoginToAnUnverifiedSource(t *testing.T) {
 
 			_, err := b.systemNamed(t, "node-1").InsertMedia(t.Context(), redfish.MediaCd, medium)
 			require.ErrorContains(t, err, "not signed by a trusted CA")
-			_, _, err = b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, bootimage.Options{OverwriteData: true})
+			_, _, err = b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{OverwriteData: true})
 			require.ErrorContains(t, err, "not signed by a trusted CA")
 			require.Zero(t, logins.Load())
 

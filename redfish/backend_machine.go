@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -57,7 +57,7 @@ type MachineChanger interface {
 	// BootImage checks the image, records the action with a few API calls and returns its task, or "" for a dry run.
 	// After an error nothing has changed. Errors wrap ErrInvalid if the image is unusable, ErrConflict, ErrUnavailable or
 	// ErrForbidden.
-	BootImage(ctx context.Context, medium Medium, resetType ResetType, options bootimage.Options) (task TaskID, warnings bootimage.Warnings, err error)
+	BootImage(ctx context.Context, medium Medium, resetType ResetType, options oem.BootImageOptions) (task TaskID, warnings oem.BootImageWarnings, err error)
 	// CancelTask records the cancellation of a BootImage with one API call, and returns once the action has been undone.
 	// It returns ErrConflict if the task is another one or has completed.
 	CancelTask(ctx context.Context, id TaskID) error

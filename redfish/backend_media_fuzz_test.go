@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // FuzzStoredImage covers the image in an annotation, which no request has validated.
@@ -16,7 +16,7 @@ func FuzzStoredImage(f *testing.F) {
 	f.Fuzz(func(t *testing.T, image string) {
 		require.NotRegexp(t, `^https?://[^/?#]*@|\?[^#]|#.`, withoutSecrets(image))
 		require.Regexp(t, `^(https?://[^/?#@]+)?$`, serverOf(image))
-		require.Equal(t, image+".iso", imageName(bootimage.UploadImage(image+".iso")))
+		require.Equal(t, image+".iso", imageName(oem.UploadImage(image+".iso")))
 		if isImageURL(image) {
 			require.NotEmpty(t, imageName(image), "clients take an empty name for an empty device")
 		}

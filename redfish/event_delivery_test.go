@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/conformance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -104,7 +103,7 @@ func (s *pushEnv) waitForWatch(t *testing.T, watching bool) {
 		s.backend.mu.Lock()
 		defer s.backend.mu.Unlock()
 		return (s.backend.report != nil) == watching
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 }
 
 func (s *pushEnv) nextDelivery(t *testing.T) (redfish.Delivery, map[string]any) {
@@ -114,7 +113,7 @@ func (s *pushEnv) nextDelivery(t *testing.T) (redfish.Delivery, map[string]any) 
 		var event map[string]any
 		require.NoError(t, json.Unmarshal(d.Body, &event))
 		return d, event
-	case <-time.After(testwait.Timeout):
+	case <-time.After(poll.Timeout):
 		require.Fail(t, "timed out waiting for a delivery")
 		return redfish.Delivery{}, nil
 	}
@@ -202,12 +201,12 @@ func TestFailedDeliveryIsRetriedInOrder(t *testing.T) {
 	uri := s.subscribe(t, "")
 	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn})
 	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOff})
-	poll.Until(t, func() bool { return s.attemptCount(destination) > deliveryAttempts }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return s.attemptCount(destination) > deliveryAttempts }, poll.Timeout, time.Millisecond)
 	require.Contains(t, serve(s, get("admin", uri)).Body.String(), "The last delivery failed: the destination returned 500")
 	s.setFailing(destination, false)
 	require.Equal(t, poweredOn, s.nextMessageID(t))
 	require.Equal(t, poweredOff, s.nextMessageID(t))
-	poll.Until(t, func() bool { return !strings.Contains(serve(s, get("admin", uri)).Body.String(), "failed") }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return !strings.Contains(serve(s, get("admin", uri)).Body.String(), "failed") }, poll.Timeout, time.Millisecond)
 }
 
 const deliveryAttempts = 3
@@ -217,7 +216,7 @@ func TestTerminateAfterRetriesDeletesSubscription(t *testing.T) {
 	s.setFailing(destination, true)
 	uri := s.subscribe(t, `,"DeliveryRetryPolicy":"TerminateAfterRetries"`)
 	s.backend.emit("cp1.node-0", redfish.VMEvent{Power: redfish.PowerOn})
-	poll.Until(t, func() bool { return serve(s, get("admin", uri)).Code == http.StatusNotFound }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return serve(s, get("admin", uri)).Code == http.StatusNotFound }, poll.Timeout, time.Millisecond)
 	require.Equal(t, deliveryAttempts, s.attemptCount(destination))
 	s.waitForWatch(t, false)
 }
@@ -278,7 +277,7 @@ func TestSubscriptionEndsWhenAccessIsRevoked(t *testing.T) {
 			s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
 			poll.Until(t, func() bool {
 				return serve(s, get("admin", resp.Header().Get("Location"))).Code == http.StatusNotFound
-			}, testwait.Timeout, time.Millisecond)
+			}, poll.Timeout, time.Millisecond)
 			require.Empty(t, s.deliveries)
 		})
 	}

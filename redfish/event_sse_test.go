@@ -19,7 +19,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -120,7 +119,7 @@ func onlyRecord(t *testing.T, event map[string]any) map[string]any {
 
 // closeAfterTimeout makes a read fail that heartbeats would otherwise keep going forever.
 func (l *sseClient) closeAfterTimeout() *time.Timer {
-	return time.AfterFunc(testwait.Timeout, func() { _ = l.Body.Close() })
+	return time.AfterFunc(poll.Timeout, func() { _ = l.Body.Close() })
 }
 
 // requireEOF requires the stream to end without another event.
@@ -161,7 +160,7 @@ func TestStreamSendsEventsOfVisibleVMs(t *testing.T) {
 	_ = operator.Body.Close()
 	poll.Until(t, func() bool {
 		return !s.backend.emit("cp1.node-0", redfish.VMEvent{Boot: true})
-	}, testwait.Timeout, time.Millisecond, "the backend watch stops with the last stream")
+	}, poll.Timeout, time.Millisecond, "the backend watch stops with the last stream")
 }
 
 // A stream is a subscription that only its owner and administrators of all chassis can read and delete.

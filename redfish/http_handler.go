@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
 
@@ -202,7 +201,7 @@ func (req *request) sendResponse(resp *response) {
 	body := req.encodeBody(resp)
 	req.WriteHeader(http.StatusOK)
 	if req.r.Method != http.MethodHead {
-		req.bytes, _ = coalesce.WriteBody(req.ResponseWriter, req.r, body) // fails only if the client is gone
+		req.bytes, _ = writeCoalesced(req.ResponseWriter, req.r, body) // fails only if the client is gone
 	}
 }
 

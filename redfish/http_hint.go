@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // allowedValues lists the values of parameters and properties that have no @Redfish.AllowableValues annotation.
@@ -62,8 +62,8 @@ func valueHint(name, value string) string {
 	if name == "Image" && len(value) > maxImageURL {
 		return fmt.Sprintf("The URL is too long: %d bytes, and the limit is %d.", len(value), maxImageURL)
 	}
-	if name == "Image" && bootimage.LacksBrackets(value) {
-		return bootimage.BracketsHint
+	if name == "Image" && oem.LacksBrackets(value) {
+		return oem.BracketsHint
 	}
 	return valueHints[name]
 }

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const managerReset = manager + "cp1.node-0/Actions/Manager.Reset"
@@ -94,5 +94,5 @@ func TestLimitErrorsNameTheLimit(t *testing.T) {
 
 func TestImageURLWithABareIPv6AddressIsToldAboutBrackets(t *testing.T) {
 	request := post("admin", emptyCD+insertMedia, `{"Image":"http://::1:8080/a.iso"}`)
-	messageCase{request, 400, "ActionParameterValueFormatError", bootimage.BracketsHint}.run(t, options(newBackend()))
+	messageCase{request, 400, "ActionParameterValueFormatError", oem.BracketsHint}.run(t, options(newBackend()))
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -93,6 +92,6 @@ func openAndListStreams(t *testing.T, s *redfish.Service, user string) []string 
 	r.Header.Set("Accept", "text/event-stream")
 	go func() { defer close(stopped); s.ServeHTTP(httptest.NewRecorder(), r) }()
 	t.Cleanup(func() { cancel(); <-stopped })
-	poll.Until(t, func() bool { return len(members(t, s, subscriptions, user)) > 0 }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return len(members(t, s, subscriptions, user)) > 0 }, poll.Timeout, time.Millisecond)
 	return members(t, s, subscriptions, user)
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // redactable is implemented by resources that have an image URL, whose path or query is often a credential. Only
@@ -41,7 +41,7 @@ func (s computerSystem) redact() resource {
 
 // withoutSecrets returns the scheme and host of an image URL. An upload keeps its name, which gives no access to it.
 func withoutSecrets(image string) string {
-	if image == "" || bootimage.IsUpload(image) {
+	if image == "" || oem.IsUpload(image) {
 		return image
 	}
 	return cmp.Or(serverOf(image), redacted) // the legacy implementation or an edit of the VM may have stored any text

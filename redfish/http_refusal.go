@@ -1,8 +1,6 @@
 package redfish
 
-import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
-)
+import "github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 
 // errorMessage is a [Message] with the parts of a refusal, for clients that show it to a person.
 type errorMessage struct {

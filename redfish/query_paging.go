@@ -1,8 +1,6 @@
 package redfish
 
-import (
-	"encoding/json"
-)
+import "encoding/json"
 
 // paginate applies $filter, $skip and $top to a rendered collection. The count covers all matching members.
 func (req *request) paginate(body []byte) ([]byte, error) {

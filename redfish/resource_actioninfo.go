@@ -1,8 +1,6 @@
 package redfish
 
-import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
-)
+import "github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 
 // actionInfo describes an action's parameters.
 type actionInfo struct {

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 const (
-	bootImagePath = "/Actions/Oem/" + bootimage.Action
+	bootImagePath = "/Actions/Oem/" + oem.BootImage
 	bootImageInfo = "/BootImageActionInfo"
 	// reasonBootImage is the reason of the action's Kubernetes Events.
 	reasonBootImage ChangeReason = "RedfishBootImage"
@@ -42,7 +42,7 @@ func bootImageActionInfo(_ *Service, m *System, _ map[string]string) (resource, 
 type bootImageRequest struct {
 	medium    Medium
 	resetType ResetType
-	options   bootimage.Options
+	options   oem.BootImageOptions
 }
 
 // bootImage handles KubeVirt.BootImage. It responds 202 with a task, and to a dry run 204, or 200 with a warning.
@@ -51,7 +51,7 @@ func bootImage(req *request) error {
 	if err != nil {
 		return err
 	}
-	params, err := req.parseParameters(bootimage.Action, parameterNames(bootImageParameters)...)
+	params, err := req.parseParameters(oem.BootImage, parameterNames(bootImageParameters)...)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func bootImage(req *request) error {
 	task, warnings, err := m.BootImage(req.r.Context(), r.medium, r.resetType, r.options)
 	switch {
 	case errors.Is(err, ErrInvalid):
-		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", bootimage.Action}, Err: err}
+		return &Error{Status: http.StatusBadRequest, Message: MsgActionParameterValueError, Args: []string{"Image", oem.BootImage}, Err: err}
 	case err != nil:
 		return err
 	}
@@ -72,8 +72,8 @@ func bootImage(req *request) error {
 		req.auditChange(reasonBootImage, r.describe())
 	}
 	isChecked := warnings.Unchecked == ""
-	if r.options.DryRun && !bootimage.IsUpload(r.medium.Image) {
-		req.Header().Set(bootimage.CheckedHeader, strconv.FormatBool(isChecked))
+	if r.options.DryRun && !oem.IsUpload(r.medium.Image) {
+		req.Header().Set(oem.ImageCheckedHeader, strconv.FormatBool(isChecked))
 	}
 	if isChecked {
 		return req.sendActionResult(task, warnings.Disruption)
@@ -83,7 +83,7 @@ func bootImage(req *request) error {
 
 // source names the image's server or file. The rest of a URL may be secret.
 func (r *bootImageRequest) source() string {
-	if bootimage.IsUpload(r.medium.Image) {
+	if oem.IsUpload(r.medium.Image) {
 		return text.Truncate(r.medium.Image, maxShownValue)
 	}
 	return serverOf(r.medium.Image)
@@ -125,7 +125,7 @@ func parseBootImage(p parameters) (*bootImageRequest, error) {
 	if !slices.Contains(bootImageResets, string(r.resetType)) {
 		return nil, p.notInList("ResetType", bootImageResets...)
 	}
-	if bootimage.IsUpload(image) {
+	if oem.IsUpload(image) {
 		r.medium.Image = image
 		return r, r.checkUpload(p)
 	}
@@ -145,7 +145,7 @@ const (
 )
 
 func (r *bootImageRequest) checkUpload(p parameters) error {
-	name := bootimage.UploadedName(r.medium.Image)
+	name := oem.UploadedName(r.medium.Image)
 	switch {
 	case len(name) > maxUploadName, text.Printable(name) != name:
 		return p.invalid("Image", "The file name must be printable and have at most 255 bytes.")

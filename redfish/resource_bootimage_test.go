@@ -9,17 +9,17 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
-func (m *fakeMachine) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options bootimage.Options) (redfish.TaskID, bootimage.Warnings, error) {
+func (m *fakeMachine) BootImage(ctx context.Context, medium redfish.Medium, resetType redfish.ResetType, options oem.BootImageOptions) (redfish.TaskID, oem.BootImageWarnings, error) {
 	m.media = append(m.media, fmt.Sprintf("boot %s %s %v", medium.Image, resetType, options))
 	m.accepted = options.Accepted
-	var warnings bootimage.Warnings
+	var warnings oem.BootImageWarnings
 	if strings.HasSuffix(medium.Image, "/unreachable.iso") {
-		warnings = bootimage.Warnings{Disruption: "No quorum.", Unchecked: "No check."}
+		warnings = oem.BootImageWarnings{Disruption: "No quorum.", Unchecked: "No check."}
 	}
 	if options.DryRun {
 		return "", warnings, m.writeErr

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -110,7 +110,7 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 	if d.Inserted {
 		body.ConnectedVia = "URI"
 	}
-	if d.Image != "" && !bootimage.IsUpload(d.Image) {
+	if d.Image != "" && !oem.IsUpload(d.Image) {
 		body.TransferProtocol, body.TransferMethod = optional(transferProtocol(d.Image)), optional(transferStream)
 	}
 	return body
@@ -118,7 +118,7 @@ func (d *VirtualMedia) resource(uri string) virtualMedia {
 
 // imageName returns the URL's last path segment, or else its host. Clients treat an empty name as an empty device.
 func imageName(image string) string {
-	if name := bootimage.UploadedName(image); name != "" {
+	if name := oem.UploadedName(image); name != "" {
 		return name
 	}
 	u, err := url.Parse(image)

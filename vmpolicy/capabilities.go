@@ -7,8 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/version"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 )
 
 // Capabilities are the optional features of a hosting cluster.
@@ -39,11 +38,11 @@ func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Ca
 		RebootPolicy:      enabled("RebootPolicy"),
 		EmptyTray:         enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
 		PersistentEFI:     StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
-		QualifiedNetworks: harvester.IsInstalled(classes),
+		QualifiedNetworks: kube.IsHarvester(classes),
 	}
 }
 
 // StorageClass returns the named class, or the default for VMs if name is empty. It returns nil if there is none.
 func StorageClass(classes []storagev1.StorageClass, name string) *storagev1.StorageClass {
-	return storageclass.Find(classes, name)
+	return kube.FindStorageClass(classes, name)
 }

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -223,7 +223,7 @@ func findItem(list []object, item object) object {
 func ownRequirements(term object) []object {
 	return slices.DeleteFunc(slices.Concat(objectsOf(term["matchExpressions"]), objectsOf(term["matchFields"])), func(requirement object) bool {
 		label, _ := requirement["key"].(string)
-		return harvester.AddsNodeRequirement(label)
+		return kube.HarvesterAddsNodeRequirement(label)
 	})
 }
 

@@ -5,7 +5,7 @@ import (
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -20,7 +20,7 @@ func (m *member) checkRunStrategy() []problem {
 	if strategy != kubevirtv1.RunStrategyHalted {
 		return requireAlways("The run strategy", string(strategy), "set spec.runStrategy to Always")
 	}
-	const ours, harvesters = markers.RunStrategy, harvester.RunStrategyAnnotation
+	const ours, harvesters = markers.RunStrategy, kube.HarvesterRunStrategyAnnotation
 	return append(
 		requireAlways("The annotation "+ours, m.vm.Annotations[ours], "remove the annotation "+ours),
 		requireAlways("The annotation "+harvesters, m.vm.Annotations[harvesters], "set the annotation "+harvesters+" to Always")...)

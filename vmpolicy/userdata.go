@@ -5,17 +5,16 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 )
 
 func (b builder) addUserData(spec *kubevirtv1.VirtualMachineInstanceSpec) {
-	name := userdata.SecretName(b.spec, b.index)
+	name := UserDataSecretName(b.spec, b.index)
 	if name == "" {
 		return
 	}
 	// KubeVirt needs only one of the two keys, so the network data is optional.
 	user, network := &corev1.LocalObjectReference{Name: name}, &corev1.LocalObjectReference{Name: name}
-	volume := kubevirtv1.Volume{Name: userdata.Disk}
+	volume := kubevirtv1.Volume{Name: UserDataDisk}
 	if b.spec.UserData.DataSource == v1alpha1.UserDataConfigDrive {
 		volume.CloudInitConfigDrive = &kubevirtv1.CloudInitConfigDriveSource{UserDataSecretRef: user, NetworkDataSecretRef: network}
 	} else {
@@ -23,6 +22,6 @@ func (b builder) addUserData(spec *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 	spec.Volumes = append(spec.Volumes, volume)
 	spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, kubevirtv1.Disk{
-		Name: userdata.Disk, DiskDevice: kubevirtv1.DiskDevice{Disk: &kubevirtv1.DiskTarget{Bus: kubevirtv1.DiskBusVirtio}},
+		Name: UserDataDisk, DiskDevice: kubevirtv1.DiskDevice{Disk: &kubevirtv1.DiskTarget{Bus: kubevirtv1.DiskBusVirtio}},
 	})
 }

@@ -14,7 +14,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
@@ -57,7 +57,7 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 	vm := &kubevirtv1.VirtualMachine{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: plane.Namespace, Name: b.name, Labels: labels.Merge(plane.Spec.BMC.Labels, Labels(plane.Name)),
-			Annotations:     map[string]string{harvester.RunStrategyAnnotation: string(kubevirtv1.RunStrategyAlways)},
+			Annotations:     map[string]string{kube.HarvesterRunStrategyAnnotation: string(kubevirtv1.RunStrategyAlways)},
 			OwnerReferences: []metav1.OwnerReference{Owner(plane)},
 		},
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},

@@ -16,7 +16,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -173,7 +172,7 @@ func TestStoreNotificationTriggersReload(t *testing.T) {
 	next := newPair(t)
 	store.set(&next, nil)
 	store.changed <- struct{}{}
-	poll.Until(t, func() bool { return servedLeaf(t, c).Equal(parseLeaf(t, next)) }, testwait.Timeout, time.Millisecond)
+	poll.Until(t, func() bool { return servedLeaf(t, c).Equal(parseLeaf(t, next)) }, poll.Timeout, time.Millisecond)
 	require.False(t, before.Equal(next))
 }
 

@@ -23,7 +23,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
@@ -55,7 +54,7 @@ func (o *transcript) String() string {
 
 func (o *transcript) waitFor(t *testing.T, text string) {
 	t.Helper()
-	poll.Until(t, func() bool { return strings.Contains(o.String(), text) }, testwait.Timeout, 5*time.Millisecond, "no %q in %q", text, o)
+	poll.Until(t, func() bool { return strings.Contains(o.String(), text) }, poll.Timeout, 5*time.Millisecond, "no %q in %q", text, o)
 }
 
 type consoleRun struct {
@@ -66,7 +65,7 @@ type consoleRun struct {
 
 // startConsole runs the command with a password in the environment. A terminal as input is also its standard error.
 func startConsole(t *testing.T, in io.Reader, password string, args ...string) *consoleRun {
-	ctx, cancel := context.WithTimeout(t.Context(), 2*testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*poll.Timeout)
 	code := make(chan int, 1)
 	r := &consoleRun{interrupt: cancel, exitCode: sync.OnceValue(func() int { return <-code })}
 	streams := Streams{In: in, Out: &r.out, Err: &r.err}

@@ -29,11 +29,11 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Every command is in one of these lists.
@@ -179,7 +179,7 @@ func (s *site) run(t *testing.T, a addresses, line string) (output string, exitC
 	connect := func(context.Context, kubeconfig.Flags) (*cmdutil.Connection, error) {
 		return &cmdutil.Connection{Cluster: kubeconfig.Cluster{Config: s.simulator.RESTConfig(), Namespace: "cp1"}, Client: cluster}, nil
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	defer cancel()
 	var out transcript
 	exitCode = Run(ctx, strings.Fields(line), Streams{In: bytes.NewReader(manifest), Out: &out, Err: &out}, cmdutil.Factory{Env: noEnv, Connect: connect})

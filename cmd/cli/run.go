@@ -18,11 +18,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/console"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/controller"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/doctor"
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/generatepassword"
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/hashpassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/lint"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/list"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/maintain"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/password"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/replace"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/serve"
@@ -134,7 +133,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 		maintain.NewDrainCommand(f), maintain.NewMaintainCommand(f), maintain.NewReleaseCommand(f), maintain.NewAbortCommand(f),
 		maintain.NewOverrideCommand(f))
 	addGroup(root, "Set up and check the service",
-		configcheck.NewCommand(), generatepassword.NewCommand(), hashpassword.NewCommand(), doctor.NewCommand(f))
+		configcheck.NewCommand(), password.NewGenerateCommand(), password.NewHashCommand(), doctor.NewCommand(f))
 	addGroup(root, "Run the service", serve.NewCommand(f), hidden(controller.NewCommand(f)), serve.NewSimulateCommand(f))
 	root.AddCommand(serve.NewImportCommand(f), newVersion())
 	f.AddCompletions(root)

@@ -17,10 +17,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 type variables map[string]string
@@ -40,7 +40,7 @@ func (v variables) withoutCluster(err error) cmdutil.Factory {
 
 // startLine runs a command with both of its streams in out.
 func startLine(t *testing.T, f cmdutil.Factory, line string) *consoleRun {
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	code := make(chan int, 1)
 	r := &consoleRun{interrupt: cancel, exitCode: sync.OnceValue(func() int { return <-code })}
 	go func() { code <- Run(ctx, strings.Fields(line), Streams{In: http.NoBody, Out: &r.out, Err: &r.out}, f) }()

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/e2e"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -63,7 +62,7 @@ func TestUIKeepsItsLinkOutOfTheBrowsersArguments(t *testing.T) {
 	poll.Until(t, func() bool {
 		arguments, _ = os.ReadFile(v["BROWSER"] + ".args")
 		return arguments != nil
-	}, testwait.Timeout, time.Millisecond)
+	}, poll.Timeout, time.Millisecond)
 	require.NotContains(t, string(arguments), r.code)
 
 	file := strings.TrimSpace(string(arguments))

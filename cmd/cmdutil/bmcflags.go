@@ -11,6 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // BMCFlags overrides what a command would find out about the server through the kubeconfig.
@@ -24,7 +25,7 @@ type BMCFlags struct {
 	isFromEnvironment bool
 
 	// Transport is set by Validate.
-	Transport bmc.Transport
+	Transport bmcclient.Transport
 	service   bmc.Service
 	// finder is the last result of NewFinder.
 	finder *bmcaccess.Finder
@@ -90,7 +91,7 @@ func (f *BMCFlags) Explain(err error) error {
 	if errors.Is(err, bmcaccess.ErrNoNamespace) {
 		return UsageError(err)
 	}
-	if f.Login.usesVariable && bmc.HasStatus(err, http.StatusUnauthorized) {
+	if f.Login.usesVariable && bmcclient.HasStatus(err, http.StatusUnauthorized) {
 		return fmt.Errorf("%w (the password came from $%s)", err, PasswordVariable)
 	}
 	return err

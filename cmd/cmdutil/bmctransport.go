@@ -13,19 +13,19 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/net/http/httpproxy"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // BMCTransport returns how every command reaches a BMC: with these TLS settings, through the environment's proxy.
-func (f Factory) BMCTransport(config *tls.Config) bmc.Transport {
+func (f Factory) BMCTransport(config *tls.Config) bmcclient.Transport {
 	proxies := httpproxy.Config{
 		HTTPProxy:  f.proxyVariable("HTTP_PROXY"),
 		HTTPSProxy: f.proxyVariable("HTTPS_PROXY"),
 		NoProxy:    f.proxyVariable("NO_PROXY"),
 	}
 	proxyFor := proxies.ProxyFunc()
-	return bmc.Transport{TLS: config, Proxy: func(r *http.Request) (*url.URL, error) { return proxyFor(r.URL) }}
+	return bmcclient.Transport{TLS: config, Proxy: func(r *http.Request) (*url.URL, error) { return proxyFor(r.URL) }}
 }
 
 // proxyVariable prefers the upper-case name, as net/http does.
@@ -99,15 +99,15 @@ func (f *TLSFlags) Config() (*tls.Config, error) {
 func (f *TLSFlags) explain(err error) error {
 	var hint string
 	switch {
-	case bmc.IsForAnotherName(err):
-		hint = bmc.FixCertificateName
-	case bmc.IsUntrusted(err) && f.usesVariable:
+	case bmcclient.IsForAnotherName(err):
+		hint = bmcclient.FixCertificateName
+	case bmcclient.IsUntrusted(err) && f.usesVariable:
 		hint = "the CAs came from $" + CAFileVariable
-	case bmc.IsUntrusted(err) && f.caFile != "":
+	case bmcclient.IsUntrusted(err) && f.caFile != "":
 		hint = "the CAs came from --ca-file " + f.caFile
-	case bmc.IsUntrusted(err):
+	case bmcclient.IsUntrusted(err):
 		hint = "the server's certificate is self-signed by default: trust it with --ca-file, or skip the check with --insecure"
-	case bmc.IsHandshakeRefused(err):
+	case bmcclient.IsHandshakeRefused(err):
 		hint = "if the server requires a client certificate, see --client-cert and --client-key"
 	default:
 		return err

@@ -14,8 +14,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	utilnet "k8s.io/apimachinery/pkg/util/net"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // Wait repeats a step until it is done. Commands poll instead of watching, to outlast servers that go down with the
@@ -108,7 +108,7 @@ func IsTransient(err error) bool {
 		return status == http.StatusTooManyRequests || status == http.StatusRequestTimeout ||
 			status >= http.StatusInternalServerError && status != http.StatusNotImplemented
 	}
-	if bmc.IsUntrusted(err) || bmc.IsHandshakeRefused(err) {
+	if bmcclient.IsUntrusted(err) || bmcclient.IsHandshakeRefused(err) {
 		return false
 	}
 	return errors.As(err, new(*url.Error)) || errors.Is(err, context.DeadlineExceeded) || isBrokenResponse(err)
@@ -116,7 +116,7 @@ func IsTransient(err error) bool {
 
 // statusOf returns the HTTP status of a refusal, or 0 for another error.
 func statusOf(err error) int {
-	if refusal, ok := errors.AsType[*bmc.StatusError](err); ok {
+	if refusal, ok := errors.AsType[*bmcclient.StatusError](err); ok {
 		return refusal.Status
 	}
 	if refusal, ok := errors.AsType[*apierrors.StatusError](err); ok {

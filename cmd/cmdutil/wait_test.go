@@ -22,7 +22,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 var (
@@ -36,7 +36,7 @@ func TestAStatusMeansTheSameFromBothServers(t *testing.T) {
 	for status, want := range map[int]bool{
 		307: false, 400: false, 401: false, 403: false, 404: false, 408: true, 422: false, 429: true, 500: true, 501: false, 502: true, 503: true, 504: true,
 	} {
-		require.Equal(t, want, IsTransient(&bmc.StatusError{Status: status}), status)
+		require.Equal(t, want, IsTransient(&bmcclient.StatusError{Status: status}), status)
 		require.Equal(t, want, IsTransient(apierrors.NewGenericServerResponse(status, "GET", schema.GroupResource{}, "", "", 0, true)), status)
 	}
 }
@@ -52,7 +52,7 @@ func TestOnlyErrorsThatMayPassAreTransient(t *testing.T) {
 		"a reset stream":        {http2.StreamError{}, true},
 		"an object has changed": {errConflict, true},
 		"marked":                {Transient(errDenied), true},
-		"the BMC's state":       {&bmc.StatusError{Status: http.StatusConflict}, false},
+		"the BMC's state":       {&bmcclient.StatusError{Status: http.StatusConflict}, false},
 		"an existing object":    {apierrors.NewAlreadyExists(schema.GroupResource{}, ""), false},
 		"an untrusted server":   {&url.Error{Err: &tls.CertificateVerificationError{Err: errors.New("unknown CA")}}, false},
 		"a refused handshake":   {&url.Error{Err: &net.OpError{Op: "remote error", Err: errors.New("certificate required")}}, false},
@@ -77,7 +77,7 @@ func TestWaitRetriesOnlyTransientErrors(t *testing.T) {
 		"outage":              {results: []error{errUnavailable, errUnavailable, nil}, lines: []string{"retrying: restarting"}, elapsed: 2 * time.Second},
 		"conflict":            {results: []error{errConflict, nil}, elapsed: time.Second},
 		"no permission":       {wait: Wait{FailFast: true}, results: []error{errDenied}, want: errDenied.Error()},
-		"denial by the BMC":   {results: []error{&bmc.StatusError{Status: http.StatusForbidden}}, want: "BMC returned 403 Forbidden"},
+		"denial by the BMC":   {results: []error{&bmcclient.StatusError{Status: http.StatusForbidden}}, want: "BMC returned 403 Forbidden"},
 		"starting API server": {results: []error{errDenied, nil}, lines: []string{"retrying: " + errDenied.Error()}, elapsed: time.Second},
 		"lost permission":     {results: []error{errDenied}, want: errDenied.Error(), lines: []string{"retrying: " + errDenied.Error()}, elapsed: 30 * time.Second},
 		"denials around an outage": {

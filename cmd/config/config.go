@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 )
 
 // Config is the configuration file. Start from [Default]: the zero value is not valid.
@@ -66,8 +66,8 @@ type TLS struct {
 }
 
 // Policy parses MinVersion and CipherSuites, which must have been validated.
-func (t *TLS) Policy() tlspolicy.Policy {
-	policy, _ := tlspolicy.Parse(t.MinVersion, t.CipherSuites)
+func (t *TLS) Policy() tlscert.Policy {
+	policy, _ := tlscert.ParsePolicy(t.MinVersion, t.CipherSuites)
 	return policy
 }
 

@@ -9,13 +9,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 )
 
 // Sizes returns StorageSize, MinSize and MaxSize in bytes. v must be valid.
 func (v *DataVolume) Sizes() VolumeSizes {
-	size, _ := quantity.Parse(v.StorageSize)
-	minSize, _ := quantity.Parse(v.MinSize)
+	size, _ := kube.ParseQuantity(v.StorageSize)
+	minSize, _ := kube.ParseQuantity(v.MinSize)
 	maxSize, _ := v.maxSize()
 	return VolumeSizes{Default: size.Value(), Min: minSize.Value(), Max: maxSize}
 }
@@ -28,7 +28,7 @@ func (v *DataVolume) maxSize() (int64, error) {
 	if v.MaxSize == "" {
 		return 0, nil
 	}
-	size, err := quantity.Parse(v.MaxSize)
+	size, err := kube.ParseQuantity(v.MaxSize)
 	if err == nil && size.Sign() < 0 {
 		err = resource.ErrFormatWrong
 	}

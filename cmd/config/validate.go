@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 )
 
 var (
@@ -98,8 +98,8 @@ func (t *TLS) validate(p *Problems) {
 
 // validatePolicy accepts the keys without TLS too, because the chart also passes them to the controller.
 func (t *TLS) validatePolicy(p *Problems) {
-	_, err := tlspolicy.Parse(t.MinVersion, t.CipherSuites)
-	if errors.Is(err, tlspolicy.ErrVersion) {
+	_, err := tlscert.ParsePolicy(t.MinVersion, t.CipherSuites)
+	if errors.Is(err, tlscert.ErrVersion) {
 		p.add("server.tls.min_version", "%s", err)
 	} else if err != nil {
 		p.add("server.tls.cipher_suites", "%s", err)
@@ -215,10 +215,10 @@ func (v *DataVolume) validate(p *Problems) {
 }
 
 func (v *DataVolume) validateSizes(p *Problems) {
-	if size, err := quantity.Parse(v.StorageSize); err != nil || size.Sign() <= 0 {
+	if size, err := kube.ParseQuantity(v.StorageSize); err != nil || size.Sign() <= 0 {
 		p.add("datavolume.storage_size", "must be a quantity like 10Gi, not %q", v.StorageSize)
 	}
-	if size, err := quantity.Parse(v.MinSize); err != nil || size.CmpInt64(1<<20) < 0 || size.CmpInt64(1<<40) > 0 {
+	if size, err := kube.ParseQuantity(v.MinSize); err != nil || size.CmpInt64(1<<20) < 0 || size.CmpInt64(1<<40) > 0 {
 		p.add("datavolume.min_size", "must be a quantity from 1Mi to 1Ti, not %q", v.MinSize)
 	}
 }
@@ -226,7 +226,7 @@ func (v *DataVolume) validateSizes(p *Problems) {
 // warnOfMissingUnits finds sizes that are valid but too small for any image.
 func (v *DataVolume) warnOfMissingUnits(warnings *Problems) {
 	for _, key := range [][2]string{{"storage_size", v.StorageSize}, {"max_size", v.MaxSize}} {
-		if size, err := quantity.Parse(key[1]); err == nil && size.Sign() > 0 && size.CmpInt64(1<<20) < 0 {
+		if size, err := kube.ParseQuantity(key[1]); err == nil && size.Sign() > 0 && size.CmpInt64(1<<20) < 0 {
 			warnings.add("datavolume."+key[0], "%s is less than 1Mi; add a unit, as in 10Gi", key[1])
 		}
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/memorylimit"
 )
 
 func main() { os.Exit(run()) }
@@ -23,6 +22,6 @@ func run() int {
 		Revision: build.Revision,
 		Env:      os.LookupEnv, //nolint:forbidigo // this is main
 	}
-	go memorylimit.Follow(ctx, os.DirFS("/"), factory.Env)
+	go cli.FollowMemoryLimit(ctx, os.DirFS("/"), factory.Env)
 	return cli.Run(ctx, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}, factory)
 }

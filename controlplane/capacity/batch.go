@@ -7,8 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // Batch is a set of pods that start in an unknown order. A member's pod replaces the one that the member has.
@@ -111,7 +109,7 @@ func (c *Cluster) newBatch(pods []*Pod, lost []string) *Batch {
 	return b
 }
 
-func (b *Batch) vectorOf(amounts quota.Amounts) vector {
+func (b *Batch) vectorOf(amounts Amounts) vector {
 	v := make(vector, len(b.resources))
 	for r, name := range b.resources {
 		v[r] = amounts[name]

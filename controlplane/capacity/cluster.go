@@ -7,8 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // Cluster is a snapshot of the nodes and of what takes room on them. Add all nodes before the first pod. Once it is complete,
@@ -25,9 +24,9 @@ type Cluster struct {
 type node struct {
 	*corev1.Node
 	index             int
-	allocatable, free quota.Amounts
+	allocatable, free Amounts
 	// preemptible sums the requests of the pods that are no members, by priority.
-	preemptible map[int32]quota.Amounts
+	preemptible map[int32]Amounts
 	// recreated holds the pods that a controller creates again if they have to leave.
 	recreated []*Pod
 }
@@ -43,8 +42,8 @@ func (c *Cluster) AddNode(n *corev1.Node) {
 		ObjectMeta: metav1.ObjectMeta{Name: n.Name, Labels: n.Labels}, Spec: n.Spec, Status: corev1.NodeStatus{Conditions: n.Status.Conditions},
 	}
 	added := &node{
-		Node: kept, index: len(c.nodes), preemptible: map[int32]quota.Amounts{},
-		allocatable: quota.Of(n.Status.Allocatable), free: quota.Of(n.Status.Allocatable),
+		Node: kept, index: len(c.nodes), preemptible: map[int32]Amounts{},
+		allocatable: AmountsOf(n.Status.Allocatable), free: AmountsOf(n.Status.Allocatable),
 	}
 	c.nodes = append(c.nodes, added)
 	c.byName[n.Name] = added
@@ -97,7 +96,7 @@ func (c *Cluster) PodOf(m Member) *Pod {
 }
 
 // Free returns the room on a node for a member's pod. That includes the room of its control plane's present pods.
-func (c *Cluster) Free(node string, p *Pod) quota.Amounts {
+func (c *Cluster) Free(node string, p *Pod) Amounts {
 	free := c.byName[node].free
 	if p.preempts {
 		free = c.byName[node].freeAfterPreemption(p.priority)
@@ -112,5 +111,5 @@ func (c *Cluster) Free(node string, p *Pod) quota.Amounts {
 
 // HasCordonedNode also counts the taints with which drains mark a node.
 func (c *Cluster) HasCordonedNode() bool {
-	return slices.ContainsFunc(c.nodes, func(n *node) bool { return nodedrain.Closed(n.Node) })
+	return slices.ContainsFunc(c.nodes, func(n *node) bool { return quorum.IsClosed(n.Node) })
 }

@@ -1,8 +1,6 @@
 package capacity
 
-import (
-	"slices"
-)
+import "slices"
 
 // Failover says for each member on the nodes whether it would start on another one if they were drained or lost together.
 // All pods that would be created again compete for the room.

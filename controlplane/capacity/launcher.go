@@ -13,7 +13,6 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -24,21 +23,20 @@ const (
 	kvm corev1.ResourceName = "devices.kubevirt.io/kvm"
 
 	launcherApp = "virt-launcher"
-	mebibyte    = 1 << 20
 )
 
 // Resources are those of a pod or a container.
-type Resources struct{ Requests, Limits quota.Amounts }
+type Resources struct{ Requests, Limits Amounts }
 
 // ResourcesOf returns the resources of a pod that exists.
 func ResourcesOf(p *corev1.Pod) Resources {
 	var options podresource.PodResourcesOptions
-	return Resources{quota.Of(podresource.PodRequests(p, options)), quota.Of(podresource.PodLimits(p, options))}
+	return Resources{AmountsOf(podresource.PodRequests(p, options)), AmountsOf(podresource.PodLimits(p, options))}
 }
 
 // Usage returns a pod's resources under every name that a ResourceQuota can use.
-func (r Resources) Usage() quota.Amounts {
-	usage := quota.Amounts{corev1.ResourcePods: 1, "count/pods": 1}
+func (r Resources) Usage() Amounts {
+	usage := Amounts{corev1.ResourcePods: 1, "count/pods": 1}
 	for name, amount := range r.Requests {
 		usage[name], usage["requests."+name] = amount, amount
 	}
@@ -121,7 +119,7 @@ func (l Launcher) consoleLog() Resources {
 	if !ptr.Deref(l.spec.Domain.Devices.LogSerialConsole, options.DisableSerialConsoleLog == nil) {
 		return Resources{}
 	}
-	log := Resources{quota.Amounts{cpu: 5, memory: 35e6}, quota.Amounts{cpu: 15, memory: 60e6}}
+	log := Resources{Amounts{cpu: 5, memory: 35e6}, Amounts{cpu: 15, memory: 60e6}}
 	if l.hasDedicatedCPUs() {
 		log.Requests = log.Limits
 	}
@@ -133,7 +131,7 @@ func (l Launcher) Compute() Resources {
 	domain, config := &l.spec.Domain, l.developerConfig()
 	guest := ptr.Deref(domain.Memory, kubevirtv1.Memory{})
 	size := cmp.Or(guest.Guest, domain.Resources.Requests.Memory()).Value()
-	r := Resources{quota.Of(domain.Resources.Requests), quota.Of(domain.Resources.Limits)}
+	r := Resources{AmountsOf(domain.Resources.Requests), AmountsOf(domain.Resources.Limits)}
 	r.Requests[cpu] = cmp.Or(r.Requests[cpu], r.Limits[cpu], 1000*l.Cores()/int64(cmp.Or(config.CPUAllocationRatio, 10)))
 	r.Requests[memory] = cmp.Or(r.Requests[memory], size*100/int64(cmp.Or(config.MemoryOvercommit, 100)))
 	if guest.Hugepages != nil {
@@ -149,7 +147,7 @@ func (l Launcher) Compute() Resources {
 		r.Limits = maps.Clone(r.Requests)
 	}
 	// KubeVirt adds the limits that a quota requires.
-	for name, limit := range (quota.Amounts{cpu: 1000 * l.Cores(), memory: 2 * r.Requests[memory]}) {
+	for name, limit := range (Amounts{cpu: 1000 * l.Cores(), memory: 2 * r.Requests[memory]}) {
 		if slices.ContainsFunc(l.Quotas, func(q corev1.ResourceQuota) bool { _, has := q.Spec.Hard["limits."+name]; return has }) {
 			r.Limits[name] = cmp.Or(r.Limits[name], limit)
 		}

@@ -13,7 +13,6 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -30,7 +29,7 @@ type Pod struct {
 	// Node is "" unless the pod exists.
 	Node string
 	// Requests includes the pod itself, as one of the resource pods.
-	Requests quota.Amounts
+	Requests Amounts
 	// Claims names its PersistentVolumeClaims. Those that are bound can tie it to nodes.
 	Claims []string
 	// Excludes, if set, returns a further reason why the pod cannot run on a node, or "".
@@ -71,7 +70,7 @@ func newPod(p *corev1.Pod) *Pod {
 func (p *Pod) isMember() bool { return p.Plane.Name != "" }
 
 // Copies returns how many such pods the resources are enough for.
-func (p *Pod) Copies(free quota.Amounts) int64 {
+func (p *Pod) Copies(free Amounts) int64 {
 	copies := int64(math.MaxInt64)
 	for name, need := range p.Requests {
 		if need > 0 {

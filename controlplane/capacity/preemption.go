@@ -6,8 +6,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/utils/ptr"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // SetPriorityClass is for a pod that does not exist yet. Without it, the pod preempts nothing.
@@ -51,7 +49,7 @@ func (c *Cluster) without(priority int32) *Cluster {
 	return &remaining
 }
 
-func (n *node) freeAfterPreemption(priority int32) quota.Amounts {
+func (n *node) freeAfterPreemption(priority int32) Amounts {
 	free := n.free
 	for lower, requests := range n.preemptible {
 		if lower < priority {

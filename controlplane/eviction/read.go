@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
@@ -55,7 +54,7 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 		if !hosts.Cordoned(vmis.Items[i].Status.NodeName) {
 			continue
 		}
-		key, err := membership.PlaneOf(ctx, g.Client, &vmis.Items[i])
+		key, err := hosting.PlaneOf(ctx, g.Client, &vmis.Items[i])
 		if err != nil {
 			return nil, err
 		}

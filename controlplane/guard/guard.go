@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -94,7 +94,7 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	if pod == nil {
 		return eviction.Decision{}, err
 	}
-	plane, err := membership.PlaneOf(ctx, g.gate.Client, pod)
+	plane, err := hosting.PlaneOf(ctx, g.gate.Client, pod)
 	if err != nil || plane.Name == "" {
 		return eviction.Decision{}, err
 	}

@@ -25,7 +25,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -245,7 +244,7 @@ func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
 func TestDrainDoesNotFinishBeforeALatecomerHasLeft(t *testing.T) {
 	late := fixture.ControlPlane("cp1")
 	late.Hosts["host-0"].Spec.Unschedulable = true
-	late.Launchers[0].Spec.Tolerations = nodedrain.LatecomerTolerations()
+	late.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
 	c := newCluster(t, late, fixture.ControlPlane("cp2"))
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "member prod-0 of cp1/prod has started on host-0 during its drain, and must leave first")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))

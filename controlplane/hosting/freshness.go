@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -34,7 +33,7 @@ const (
 	// staleAnnotation holds [Freshness.Stale].
 	staleAnnotation = markers.Prefix + "stale"
 	// namespacesAnnotation holds [Freshness.Namespaces].
-	namespacesAnnotation = healthlease.NamespacesAnnotation
+	namespacesAnnotation = NamespacesAnnotation
 )
 
 // FreshnessOf decodes a Lease. One that was never renewed has expired.
@@ -105,8 +104,8 @@ var FreshnessChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) boo
 }}
 
 // readFreshness finds no Lease if it may not list them.
-func readFreshness(ctx context.Context, r client.Reader) (healthlease.Leases, error) {
-	leases, err := healthlease.Read(ctx, r)
+func readFreshness(ctx context.Context, r client.Reader) (HealthLeases, error) {
+	leases, err := ReadHealthLeases(ctx, r)
 	if apierrors.IsForbidden(err) {
 		return nil, nil
 	}
@@ -114,7 +113,7 @@ func readFreshness(ctx context.Context, r client.Reader) (healthlease.Leases, er
 }
 
 // expiryOf returns the zero time if there is no Lease. Of several, the earliest expiry counts.
-func expiryOf(leases healthlease.Leases, plane client.ObjectKey) (earliest time.Time) {
+func expiryOf(leases HealthLeases, plane client.ObjectKey) (earliest time.Time) {
 	for i := range leases {
 		if t := FreshnessOf(&leases[i]).Expiry(plane); earliest.IsZero() || t.Before(earliest) {
 			earliest = t

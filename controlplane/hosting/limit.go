@@ -1,10 +1,6 @@
 package hosting
 
-import (
-	"strings"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
-)
+import "strings"
 
 // Namespaces lists, separated by commas, the namespaces whose control planes the controller manages. Empty means all.
 // The controller reads and guards control planes elsewhere too, but changes nothing there and reads no Secret.
@@ -20,5 +16,5 @@ func (n Namespaces) Names() []string {
 
 // Contains reports whether the controller manages the namespace's control planes.
 func (n Namespaces) Contains(namespace string) bool {
-	return healthlease.Covers(string(n), namespace)
+	return CoversNamespace(string(n), namespace)
 }

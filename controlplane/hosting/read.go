@@ -17,7 +17,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
@@ -137,7 +136,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 		hosts   quorum.Hosts
 		byKey   map[client.ObjectKey]*quorum.Objects
 		volumes map[string]*corev1.PersistentVolume
-		leases  healthlease.Leases
+		leases  HealthLeases
 	)
 	err := parallel.Do(
 		func() (err error) { hosts, err = Hosts(ctx, r); return err },

@@ -11,7 +11,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Cluster is a snapshot of the hosting cluster.
@@ -126,7 +125,7 @@ func checkOverridden(g *quorum.Group, hosts []string) problem.Problem {
 		if !isOverridden {
 			continue
 		}
-		if p := nodedrain.CheckTolerations(m.Pod); p.Exists() {
+		if p := quorum.CheckTolerations(m.Pod); p.Exists() {
 			return p.Prefixed("member " + m.Name + " of " + g.Name + " ")
 		}
 	}
@@ -148,8 +147,8 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, c.describeNotReady(name))
 		case c.Hosts.OutOfService(name):
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
-		case nodedrain.IsEvacuating(c.Hosts[name]):
-			all = append(all, name+" has the taint "+nodedrain.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
+		case quorum.IsEvacuating(c.Hosts[name]):
+			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
 		case c.Hosts.Cordoned(name):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // evictLeaving evicts the members that have to leave their node, but that nobody else will evict. It takes at most one
@@ -36,9 +35,9 @@ func isDueToLeave(drains quorum.Drains, g *quorum.Group, m *quorum.Member) bool 
 		return false
 	}
 	// A running drain has listed the node's pods before a latecomer started. The guard holds that drain up meanwhile.
-	if nodedrain.IsLatecomer(m.Pod) {
+	if quorum.IsLatecomer(m.Pod) {
 		return !isDrainBlocked(drains, m.Host)
 	}
 	// KubeVirt answers its drain taint with live migrations only.
-	return g.Guarded && nodedrain.MustEvacuate(drains.Hosts[m.Host], m.Pod) && !drains.Check(g, m).Exists()
+	return g.Guarded && quorum.MustEvacuate(drains.Hosts[m.Host], m.Pod) && !drains.Check(g, m).Exists()
 }

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Others describes other operators that drain nodes.
@@ -86,17 +86,17 @@ func maxUnavailable(pool map[string]any) int {
 
 // otherOperator returns who else has the node under maintenance, or "".
 func (c *Cluster) otherOperator(host string) string {
-	if c.machineConfigUpdate(host) != nodedrain.NoUpdate {
+	if c.machineConfigUpdate(host) != quorum.NoUpdate {
 		return "the machine-config operator"
 	}
 	return c.Others.Leases[host]
 }
 
-func (c *Cluster) machineConfigUpdate(host string) nodedrain.MachineConfigUpdate {
+func (c *Cluster) machineConfigUpdate(host string) quorum.MachineConfigUpdate {
 	if c.Hosts[host] == nil {
-		return nodedrain.NoUpdate
+		return quorum.NoUpdate
 	}
-	return nodedrain.MachineConfigUpdateOf(c.Hosts[host].Annotations)
+	return quorum.MachineConfigUpdateOf(c.Hosts[host].Annotations)
 }
 
 // checkOtherOperator finds a problem if somebody else has the node under maintenance.
@@ -107,7 +107,7 @@ func (c *Cluster) checkOtherOperator(host string) problem.Problem {
 	}
 	detail := holder + " is working on " + host
 	remedy := "wait until it has finished"
-	if c.machineConfigUpdate(host) == nodedrain.UpdateDegraded {
+	if c.machineConfigUpdate(host) == quorum.UpdateDegraded {
 		detail += ", which is Degraded"
 		remedy = "repair the error that the node's MachineConfigPool reports"
 	}

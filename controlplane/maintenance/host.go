@@ -10,7 +10,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -79,7 +78,7 @@ func (s hostState) check() decision {
 	if s.leaseHolder != s.Name {
 		return decision{verb: acquireLease}
 	}
-	s.host.WasCordoned, s.host.Members = nodedrain.IsUnschedulable(s.Hosts[s.host.Name]), s.displacedMembers()
+	s.host.WasCordoned, s.host.Members = quorum.IsUnschedulable(s.Hosts[s.host.Name]), s.displacedMembers()
 	return s.enterStep(v1alpha1.HostDraining, s.host.Name+" is safe to drain")
 }
 
@@ -101,7 +100,7 @@ func (s hostState) drain() decision {
 	if s.Hosts[name] == nil {
 		return s.fail("the node was deleted")
 	}
-	if !nodedrain.IsUnschedulable(s.Hosts[name]) {
+	if !quorum.IsUnschedulable(s.Hosts[name]) {
 		return decision{verb: cordon, host: name, reason: name + " is cordoned"}
 	}
 	if all := s.displacedMembers(); len(all) > len(s.host.Members) {

@@ -20,9 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 const moveInterval = 5 * time.Second
@@ -73,7 +71,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 // readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
 	hosts, err := hosting.Hosts(ctx, r.Client)
-	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), nodedrain.Closed) {
+	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsClosed) {
 		return quorum.Drains{}, err
 	}
 	var pods corev1.PodList
@@ -81,7 +79,7 @@ func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err
 		return quorum.Drains{}, fmt.Errorf("failed to list pods: %w", err)
 	}
 	mayNeedHelp := func(pod corev1.Pod) bool {
-		return pod.Spec.NodeName == "" || nodedrain.IsLatecomer(&pod) || nodedrain.MustEvacuate(hosts[pod.Spec.NodeName], &pod)
+		return pod.Spec.NodeName == "" || quorum.IsLatecomer(&pod) || quorum.MustEvacuate(hosts[pod.Spec.NodeName], &pod)
 	}
 	if !slices.ContainsFunc(pods.Items, mayNeedHelp) {
 		return quorum.Drains{}, nil
@@ -92,7 +90,7 @@ func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err
 
 func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.Event) error {
 	err := hosting.Change(ctx, r.Client, m.Pod, func(pod *corev1.Pod) {
-		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
+		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, quorum.LatecomerTolerations())
 	})
 	if err != nil {
 		return r.reportFailure(ctx, m, "failed to let "+m.Name+" start on a cordoned node, so uncordon one until it runs", err)
@@ -108,12 +106,12 @@ func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.
 // a request that only had a conflict.
 func (r *memberMover) reportFailure(ctx context.Context, m *quorum.Member, what string, cause error) error {
 	err := fmt.Errorf("in namespace %s, %s: %w", m.Pod.Namespace, what, cause)
-	if m.VM == nil || apierrors.IsConflict(cause) || failedmove.Of(m.VM, m.Pod) != "" {
+	if m.VM == nil || apierrors.IsConflict(cause) || hosting.FailedMoveOf(m.VM, m.Pod) != "" {
 		return err
 	}
 	message := what + ": " + cause.Error()
 	hosting.RecordEvent(r.recorder, m.VMI, corev1.Event{Type: corev1.EventTypeWarning, Reason: "MoveFailed", Message: message})
-	return errors.Join(err, hosting.Annotate(ctx, r.Client, m.VM, map[string]string{failedmove.Annotation: failedmove.Encode(m.Pod, message)}))
+	return errors.Join(err, hosting.Annotate(ctx, r.Client, m.VM, map[string]string{hosting.FailedMoveAnnotation: hosting.EncodeFailedMove(m.Pod, message)}))
 }
 
 // memberToPlace returns a pending member that waits for a drain which cannot finish, and the start of an Event about
@@ -144,12 +142,12 @@ func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
 // closedNodesFor returns the nodes on which only a drain keeps the member from starting. There are none for a member
 // that the controller has already helped, or may not help.
 func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []string {
-	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !nodedrain.IsLatecomer(m.Pod)
+	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !quorum.IsLatecomer(m.Pod)
 	if !isWaiting || !g.Guarded || g.OutOfScope {
 		return nil
 	}
 	return slices.DeleteFunc(hosts.AwaitedNodes(g, m), func(name string) bool {
-		return !quorum.Hosts{name: nodedrain.Reopened(hosts[name])}.Spare(g, m)
+		return !quorum.Hosts{name: quorum.ReopenedNode(hosts[name])}.Spare(g, m)
 	})
 }
 

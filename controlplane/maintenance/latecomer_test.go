@@ -19,7 +19,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -56,8 +55,8 @@ func resolveOnce(t *testing.T, r *memberMover) (placed []string) {
 	var pods corev1.PodList
 	require.NoError(t, r.Client.List(t.Context(), &pods))
 	for i := range pods.Items {
-		if pod := &pods.Items[i]; nodedrain.ToleratesCordon(pod) {
-			require.Subset(t, pod.Spec.Tolerations, nodedrain.LatecomerTolerations())
+		if pod := &pods.Items[i]; quorum.ToleratesCordon(pod) {
+			require.Subset(t, pod.Spec.Tolerations, quorum.LatecomerTolerations())
 			placed = append(placed, client.ObjectKeyFromObject(pod).String())
 		}
 	}
@@ -104,7 +103,7 @@ func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
 
 func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Launchers[0].Spec.Tolerations = nodedrain.LatecomerTolerations()
+	o.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
 	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
 	require.Empty(t, c.Check([]string{"host-0"}, false))
 }
@@ -142,7 +141,7 @@ func TestLatecomerIsEvictedOnceTheDrainCanContinue(t *testing.T) {
 		kubevirtv1.RunStrategyRerunOnFailure: nil, kubevirtv1.RunStrategyAlways: {"/namespaces/west/pods/launcher-prod-0/eviction"},
 	} {
 		r := newStuckDrain(func(east, west *quorum.Objects) {
-			east.Machines[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, nodedrain.LatecomerTolerations()
+			east.Machines[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, quorum.LatecomerTolerations()
 		})
 		require.Equal(t, want, evictionsOf(t, r), strategy)
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // rank orders evictions. Members go first because they take longest to shut down. The controller goes last.
@@ -79,7 +78,7 @@ func (s hostState) groupOnHost() *quorum.Group {
 
 // isRescheduled reports whether a non-member pod arrived despite the cordon. Evicting it would loop.
 func (s hostState) isRescheduled(pod *corev1.Pod) bool {
-	if rankOf(pod) == rankMember || !nodedrain.ToleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
+	if rankOf(pod) == rankMember || !quorum.ToleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
 		return false
 	}
 	_, m := s.memberOf(pod)

@@ -12,9 +12,9 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/permission"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/datasource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // checkClone checks a source that is a PVC or a snapshot, or a DataSource that stands for one.
@@ -22,8 +22,8 @@ func (c *checker) checkClone(ctx context.Context, disk *cdiv1.DataVolume) (Resul
 	source := disk.Spec.Source
 	if ref := disk.Spec.SourceRef; ref != nil {
 		var err error
-		source, err = datasource.Resolve(ctx, c.Reader, ref)
-		if errors.Is(err, datasource.ErrUnusable) {
+		source, err = hosting.ResolveDataSource(ctx, c.Reader, ref)
+		if errors.Is(err, hosting.ErrUnusableDataSource) {
 			return missing("%v.", err).WithFix(fixSource), nil
 		}
 		if err != nil {
@@ -55,7 +55,7 @@ func (c *checker) checkSourceClaim(ctx context.Context, key client.ObjectKey, di
 		return tooLarge(disk), nil
 	}
 	result = c.checkCloneAccess(ctx, source)
-	if result.Status == Passed && requested.Cmp(quota.Request(sizeOf(disk), claim.Spec.VolumeMode)) > 0 {
+	if result.Status == Passed && requested.Cmp(capacity.StorageRequest(sizeOf(disk), claim.Spec.VolumeMode)) > 0 {
 		return doubtful("The image %s may need more than the %s of the new disk.", source, sizeOf(disk)).WithFix("raise rootDisk.size"), nil
 	}
 	return result, nil

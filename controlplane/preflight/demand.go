@@ -9,7 +9,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 const (
@@ -24,18 +23,18 @@ const (
 // demand is what the members need of a quota, beyond what they use now.
 type demand struct {
 	// steady has the disks' own claims. They are all created before CDI has finished one.
-	steady quota.Amounts
+	steady capacity.Amounts
 	// oneAtATime adds the temporary claims of the largest disk, and allAtOnce everything that may be needed for a while.
-	oneAtATime, allAtOnce quota.Amounts
+	oneAtATime, allAtOnce capacity.Amounts
 	// withISO is oneAtATime with the import of one ISO. It is nil unless that is certain to be needed.
-	withISO quota.Amounts
-	freed   quota.Amounts
+	withISO capacity.Amounts
+	freed   capacity.Amounts
 }
 
 // demand includes the other control planes that are checked in the namespace.
 func (f *Facts) demand() demand {
 	storage := f.cluster.storage()
-	var steady, passing quota.Amounts
+	var steady, passing capacity.Amounts
 	for _, each := range append([]*Facts{f}, f.together...) {
 		if each.plane.Namespace != f.plane.Namespace || each.invalid != nil {
 			continue
@@ -57,8 +56,8 @@ func (f *Facts) demand() demand {
 }
 
 // largestTemporary returns the room in which CDI can finish the volumes one after the other.
-func (f *Facts) largestTemporary(volumes []*cdiv1.DataVolume) quota.Amounts {
-	largest := quota.Amounts{}
+func (f *Facts) largestTemporary(volumes []*cdiv1.DataVolume) capacity.Amounts {
+	largest := capacity.Amounts{}
 	for _, volume := range volumes {
 		certain, _ := f.cluster.storage().Temporary(volume)
 		for name, amount := range certain {
@@ -69,8 +68,8 @@ func (f *Facts) largestTemporary(volumes []*cdiv1.DataVolume) quota.Amounts {
 }
 
 // steadyUsage returns the quota that the members need beyond their current usage, apart from the claims of their disks.
-func (f *Facts) steadyUsage() quota.Amounts {
-	usage := quota.Amounts{}.Plus(len(f.starting()), runningUsage(f.launcher().Resources()))
+func (f *Facts) steadyUsage() capacity.Amounts {
+	usage := capacity.Amounts{}.Plus(len(f.starting()), runningUsage(f.launcher().Resources()))
 	for _, vm := range f.starting() {
 		if f.existingVM(vm.Name) == nil {
 			usage[countVMs]++
@@ -85,21 +84,21 @@ func (f *Facts) steadyUsage() quota.Amounts {
 		usage[countDataVolumes] += int64(d.missing)
 	}
 	if state := f.efiState(); state.class != nil {
-		usage = usage.Plus(state.missing, quota.Claim(state.class.Name, stateSize))
+		usage = usage.Plus(state.missing, capacity.ClaimUsage(state.class.Name, stateSize))
 	}
 	return usage
 }
 
 // runningUsage is that of a VMI and its pod.
-func runningUsage(pod capacity.Resources) quota.Amounts {
-	return pod.Usage().Plus(1, quota.Amounts{countVMIs: 1})
+func runningUsage(pod capacity.Resources) capacity.Amounts {
+	return pod.Usage().Plus(1, capacity.Amounts{countVMIs: 1})
 }
 
 // installUsage assumes that all imports run at once. Each has a pod. Members from an image need one for each new disk.
-func (f *Facts) installUsage() quota.Amounts {
+func (f *Facts) installUsage() capacity.Amounts {
 	importer := f.importer().Usage()
 	_, temporary := f.cluster.storage().Temporary(f.isoVolume())
-	usage := quota.Amounts{}.Plus(f.countInstallations(), f.isoUsage().Plus(1, temporary).Plus(1, importer))
+	usage := capacity.Amounts{}.Plus(f.countInstallations(), f.isoUsage().Plus(1, temporary).Plus(1, importer))
 	if member.HasImage(f.plane) {
 		usage = usage.Plus(len(f.newDisks()), importer)
 	}
@@ -108,7 +107,7 @@ func (f *Facts) installUsage() quota.Amounts {
 
 // freed returns the usage of what a replacement deletes first, and of the claims that exist of unfinished disks, which
 // the demand counts again.
-func (f *Facts) freed() (usage quota.Amounts) {
+func (f *Facts) freed() (usage capacity.Amounts) {
 	var unfinished []*corev1.PersistentVolumeClaim
 	for _, disk := range f.newDisks() {
 		if claim := f.findPVC(disk.Name); claim != nil {
@@ -118,7 +117,7 @@ func (f *Facts) freed() (usage quota.Amounts) {
 	for i := range f.pvcs {
 		claim := &f.pvcs[i]
 		isPartOf := func(disk *corev1.PersistentVolumeClaim) bool {
-			return claim == disk || quota.IsTemporaryOf(claim, disk)
+			return claim == disk || capacity.IsTemporaryOf(claim, disk)
 		}
 		if slices.ContainsFunc(unfinished, isPartOf) {
 			usage = usage.Plus(1, claimUsage(claim))
@@ -130,6 +129,6 @@ func (f *Facts) freed() (usage quota.Amounts) {
 	return usage
 }
 
-func claimUsage(claim *corev1.PersistentVolumeClaim) quota.Amounts {
-	return quota.Claim(ptr.Deref(claim.Spec.StorageClassName, ""), claim.Spec.Resources.Requests.Storage().Value())
+func claimUsage(claim *corev1.PersistentVolumeClaim) capacity.Amounts {
+	return capacity.ClaimUsage(ptr.Deref(claim.Spec.StorageClassName, ""), claim.Spec.Resources.Requests.Storage().Value())
 }

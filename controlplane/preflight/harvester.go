@@ -11,12 +11,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 func (f *Facts) checkHarvester() (r Report) {
-	if !harvester.IsInstalled(f.cluster.classes) {
+	if !kube.IsHarvester(f.cluster.classes) {
 		return nil
 	}
 	const pinned = "Members have %s, so Harvester refuses to upgrade, or stops them regardless of quorum."

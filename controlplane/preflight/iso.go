@@ -5,9 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // ISO describes an installer's image.
@@ -60,6 +60,6 @@ func (f *Facts) isoVolume() *cdiv1.DataVolume {
 }
 
 // isoUsage returns what the ISO takes of a quota once it is imported.
-func (f *Facts) isoUsage() quota.Amounts {
-	return f.cluster.storage().Resolve(f.isoVolume().Spec.Storage).Usage().Plus(1, quota.Amounts{countDataVolumes: 1})
+func (f *Facts) isoUsage() capacity.Amounts {
+	return f.cluster.storage().Resolve(f.isoVolume().Spec.Storage).Usage().Plus(1, capacity.Amounts{countDataVolumes: 1})
 }

@@ -9,9 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 )
 
 // CheckController is for commands. It returns nothing unless the controller seems to be stopped, or that is hidden.
@@ -23,7 +23,7 @@ func CheckController(ctx context.Context, c client.Client) (report Report) {
 }
 
 func checkLeader(ctx context.Context, c client.Client) Report {
-	if _, err := healthlease.Read(ctx, c); apierrors.IsForbidden(err) {
+	if _, err := hosting.ReadHealthLeases(ctx, c); apierrors.IsForbidden(err) {
 		return Report{NotChecked.Because("It is unknown whether the controller runs: permission to list Leases is denied.").
 			WithFix("after you apply the control plane, check that it gets the condition " + v1alpha1.Provisioned)}
 	}

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 func (f *Facts) checkLimitRanges() (r Report) {
@@ -44,10 +43,10 @@ func (f *Facts) subjects(limitType corev1.LimitType) map[string]capacity.Resourc
 }
 
 func violations(n capacity.Resources, item corev1.LimitRangeItem) (found []string) {
-	minimum, maximum, defaults := quota.Of(item.Min), quota.Of(item.Max), quota.Of(item.Default)
+	minimum, maximum, defaults := capacity.AmountsOf(item.Min), capacity.AmountsOf(item.Max), capacity.AmountsOf(item.Default)
 	for _, name := range n.Requests.Names() {
 		request, limit, ratio := n.Requests[name], cmp.Or(n.Limits[name], defaults[name]), item.MaxLimitRequestRatio[name]
-		switch higher := (quota.Amounts{name: max(request, limit)}); {
+		switch higher := (capacity.Amounts{name: max(request, limit)}); {
 		case request < minimum[name]:
 			found = append(found, fmt.Sprintf("%s %s is below the minimum %s", name, n.Requests.Format(name), minimum.Format(name)))
 		case maximum[name] > 0 && higher[name] > maximum[name]:
@@ -85,7 +84,7 @@ func (f *Facts) checkClaimSizes() (r Report) {
 
 // sizeViolation returns "" if the LimitRange admits a claim of that many bytes.
 func sizeViolation(l *corev1.LimitRange, bytes int64) string {
-	size := quota.Amounts{corev1.ResourceStorage: bytes}.Format(corev1.ResourceStorage)
+	size := capacity.Amounts{corev1.ResourceStorage: bytes}.Format(corev1.ResourceStorage)
 	for _, item := range l.Spec.Limits {
 		minimum, maximum := item.Min.Storage(), item.Max.Storage()
 		switch {

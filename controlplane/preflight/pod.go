@@ -5,7 +5,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -38,7 +37,7 @@ func (f *Facts) checkCPURequest() Report {
 // importer returns the resources of a CDI importer pod.
 func (f *Facts) importer() capacity.Resources {
 	if r := f.cluster.cdiConfig.Status.DefaultPodResourceRequirements; r != nil {
-		return capacity.Resources{Requests: quota.Of(r.Requests), Limits: quota.Of(r.Limits)}
+		return capacity.Resources{Requests: capacity.AmountsOf(r.Requests), Limits: capacity.AmountsOf(r.Limits)}
 	}
-	return capacity.Resources{Requests: quota.Amounts{cpu: 100, memory: 60e6}, Limits: quota.Amounts{cpu: 750, memory: 600e6}}
+	return capacity.Resources{Requests: capacity.Amounts{cpu: 100, memory: 60e6}, Limits: capacity.Amounts{cpu: 750, memory: 600e6}}
 }

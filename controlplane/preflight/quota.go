@@ -3,7 +3,7 @@ package preflight
 import (
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 )
 
 const mebibyte, gibibyte = 1 << 20, 1 << 30
@@ -30,11 +30,11 @@ func (f *Facts) checkQuota() (r Report) {
 // check returns nothing if the quota has room for everything at once.
 func (d demand) check(q *corev1.ResourceQuota) Report {
 	const fix = "raise the quota, or make the members smaller"
-	lacks := func(needed quota.Amounts) string { return joinTruncated(quota.Lacks(q, needed, d.freed)) }
+	lacks := func(needed capacity.Amounts) string { return joinTruncated(capacity.QuotaLacks(q, needed, d.freed)) }
 	switch {
 	case lacks(d.allAtOnce) == "":
 		return nil
-	case quota.IsScoped(q):
+	case capacity.IsScopedQuota(q):
 		return Report{doubtful("If its scopes include the members, ResourceQuota %s lacks %s.", q.Name, lacks(d.allAtOnce)).WithFix(fix)}
 	case lacks(d.steady) != "":
 		return Report{Failed.Because("ResourceQuota %s lacks %s.", q.Name, lacks(d.steady)).WithFix(fix)}

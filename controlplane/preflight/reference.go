@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
 // checker makes the checks that need requests of their own. Each returns an error only if a request has failed for an
@@ -51,7 +51,7 @@ func (c *checker) checkNamespace(ctx context.Context) (Report, error) {
 		return nil, nil
 	}
 	namespace := c.plane.Namespace
-	leases, err := healthlease.Read(ctx, c.Reader)
+	leases, err := hosting.ReadHealthLeases(ctx, c.Reader)
 	switch {
 	case apierrors.IsForbidden(err):
 		return Report{NotChecked.Because("It is unknown whether the controller manages namespace %s: permission to list Leases is denied.", namespace).

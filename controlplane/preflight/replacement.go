@@ -15,7 +15,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -34,7 +33,7 @@ type replacement struct {
 	// oldVM is nil if it is gone already.
 	oldVM *kubevirtv1.VirtualMachine
 	// freed is what the deleted objects take of a quota.
-	freed quota.Amounts
+	freed capacity.Amounts
 }
 
 // ReadReplacement is [Read] for the cluster as it will be once the member's VM, its pod and the deleted volumes are gone.
@@ -89,7 +88,7 @@ func (f *Facts) removeReplaced() {
 	r := f.replacement
 	if vm := f.existingVM(r.Member); vm != nil {
 		r.oldVM = vm.DeepCopy()
-		r.free(quota.Amounts{countVMs: 1})
+		r.free(capacity.Amounts{countVMs: 1})
 	}
 	f.vms = slices.DeleteFunc(f.vms, func(vm kubevirtv1.VirtualMachine) bool { return vm.Name == r.Member })
 	for i := range f.pods {
@@ -100,7 +99,7 @@ func (f *Facts) removeReplaced() {
 	}
 	for _, o := range r.Deleted {
 		if _, isDataVolume := o.(*cdiv1.DataVolume); isDataVolume {
-			r.free(quota.Amounts{countDataVolumes: 1})
+			r.free(capacity.Amounts{countDataVolumes: 1})
 		}
 	}
 	var kept []corev1.PersistentVolumeClaim
@@ -110,7 +109,7 @@ func (f *Facts) removeReplaced() {
 			kept = append(kept, *claim)
 		case strings.HasPrefix(claim.Name, record.PersistentStateLabel):
 			// KubeVirt may have made it larger than the demand assumes, and will do so again.
-			r.free(quota.Claim(ptr.Deref(claim.Spec.StorageClassName, ""), stateSize))
+			r.free(capacity.ClaimUsage(ptr.Deref(claim.Spec.StorageClassName, ""), stateSize))
 		default:
 			r.free(claimUsage(claim))
 		}
@@ -118,12 +117,12 @@ func (f *Facts) removeReplaced() {
 	f.pvcs = kept
 }
 
-func (r *replacement) free(usage quota.Amounts) { r.freed = r.freed.Plus(1, usage) }
+func (r *replacement) free(usage capacity.Amounts) { r.freed = r.freed.Plus(1, usage) }
 
 // deletes is also true for the temporary claims of an unfinished import, which CDI deletes with it.
 func (r *replacement) deletes(claim *corev1.PersistentVolumeClaim) bool {
 	return slices.ContainsFunc(r.Deleted, func(o client.Object) bool {
 		deleted, isClaim := o.(*corev1.PersistentVolumeClaim)
-		return isClaim && (deleted.UID == claim.UID || quota.IsTemporaryOf(claim, deleted))
+		return isClaim && (deleted.UID == claim.UID || capacity.IsTemporaryOf(claim, deleted))
 	})
 }

@@ -8,8 +8,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -24,7 +22,7 @@ func (f *Facts) configMap(name, field string) reference {
 func (c *checker) checkUserData(ctx context.Context) (all Report, err error) {
 	var checked []string
 	for _, vm := range c.members {
-		name := userdata.SecretOf(vm)
+		name := vmpolicy.UserDataSecretOf(vm)
 		if name == "" || slices.Contains(checked, name) {
 			continue
 		}
@@ -52,9 +50,9 @@ func (c *checker) checkUserDataOf(ctx context.Context, member, secretName string
 	var problem string
 	switch {
 	case result.Status == Passed:
-		problem = userdata.Problem(secretName, secret.into.(*corev1.Secret))
+		problem = vmpolicy.UserDataProblem(secretName, secret.into.(*corev1.Secret))
 	case result.isMissing:
-		problem = userdata.Problem(secretName, nil)
+		problem = vmpolicy.UserDataProblem(secretName, nil)
 	case result.Status == NotChecked:
 		problem = c.reportedUserDataProblem(member, secretName)
 	}
@@ -70,7 +68,7 @@ func (f *Facts) reportedUserDataProblem(member, secretName string) string {
 	if f.isReplaced(member) {
 		existing = f.replacement.oldVM
 	}
-	isAboutAnotherSecret := existing != nil && userdata.SecretOf(existing) != secretName
+	isAboutAnotherSecret := existing != nil && vmpolicy.UserDataSecretOf(existing) != secretName
 	i := slices.IndexFunc(f.plane.Status.Members, func(m v1alpha1.MemberStatus) bool { return m.Name == member })
 	if isAboutAnotherSecret || i < 0 {
 		return ""
@@ -106,7 +104,7 @@ func (c *checker) checkBMCSecret(ctx context.Context, name string) (Result, erro
 	if err != nil || result.Status != Passed {
 		return result, err
 	}
-	if _, problem := bmc.MemberLogin(secret.into.(*corev1.Secret)); problem != nil {
+	if _, problem := vmpolicy.MemberLogin(secret.into.(*corev1.Secret)); problem != nil {
 		result = missing("%s %v.", secret, problem).WithFix("correct that Secret")
 	}
 	return result, nil

@@ -11,9 +11,9 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -73,8 +73,8 @@ func (f *Facts) isNew(memberName, claimName string) bool {
 	return !hasOtherRoot
 }
 
-func (c *cluster) storage() *quota.Storage {
-	return &quota.Storage{
+func (c *cluster) storage() *capacity.Storage {
+	return &capacity.Storage{
 		Classes: c.classes, Profiles: c.profiles, Config: c.cdiConfig.Status,
 		Drivers: c.drivers, AreDriversUnknown: c.unread[kindDrivers] != "",
 	}

@@ -9,7 +9,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -56,7 +55,7 @@ func (f *Facts) checkClaims(vm *kubevirtv1.VirtualMachine, seen sets.Set[string]
 func (f *Facts) referencesOf(v kubevirtv1.Volume) []reference {
 	const field = "the template"
 	switch {
-	case v.Name == userdata.Disk:
+	case v.Name == vmpolicy.UserDataDisk:
 		return nil
 	case v.Secret != nil && !ptr.Deref(v.Secret.Optional, false):
 		return []reference{f.secret(v.Secret.SecretName, field)}

@@ -12,7 +12,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -25,13 +24,13 @@ func (h Hosts) Awaited(g *Group, m *Member) bool { return len(h.AwaitedNodes(g, 
 
 // AwaitedNodes returns the sorted names of those nodes.
 func (h Hosts) AwaitedNodes(g *Group, m *Member) []string {
-	return h.vacantNodes(g, m, func(name string) bool { return nodedrain.Closed(h[name]) && !h.hasFailed(name, g.observedAt) })
+	return h.vacantNodes(g, m, func(name string) bool { return IsClosed(h[name]) && !h.hasFailed(name, g.observedAt) })
 }
 
 // UnderMaintenance reports whether a node for VMs is closed and has not failed.
 func (h Hosts) UnderMaintenance(now time.Time) bool {
 	for name, node := range h {
-		if nodedrain.Closed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !h.hasFailed(name, now) {
+		if IsClosed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !h.hasFailed(name, now) {
 			return true
 		}
 	}
@@ -60,7 +59,7 @@ func (h Hosts) hasFailed(name string, now time.Time) bool {
 	if h.Ready(name) {
 		return false
 	}
-	return !nodedrain.Closed(h[name]) || !now.Before(rebootDeadline(h[name]))
+	return !IsClosed(h[name]) || !now.Before(rebootDeadline(h[name]))
 }
 
 // rebootDeadline returns when a node that is not ready has been so for too long.
@@ -103,7 +102,7 @@ func (h Hosts) vacantNodes(g *Group, m *Member, match func(name string) bool) (n
 
 // backInService returns a copy of the node without the marks of a drain, an outage and a start.
 func backInService(node *corev1.Node) *corev1.Node {
-	node = nodedrain.Reopened(node)
+	node = ReopenedNode(node)
 	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
 		isCondition := strings.HasPrefix(t.Key, "node.kubernetes.io/") || strings.HasPrefix(t.Key, "node.cloudprovider.kubernetes.io/")
 		awaitsAgent := strings.HasSuffix(t.Key, "/agent-not-ready") // of Cilium and of several CSI drivers

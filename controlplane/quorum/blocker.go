@@ -6,7 +6,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // blocker is why a member may not be taken down now. A nil blocker means that it may.
@@ -164,7 +163,7 @@ func (g *Group) nextStartBlocker(m *Member) *blocker {
 
 // tolerationBlocker applies if evicting the member would not get it off a cordoned node.
 func (g *Group) tolerationBlocker(m *Member) *blocker {
-	p := nodedrain.CheckTolerations(m.Pod)
+	p := CheckTolerations(m.Pod)
 	if !p.Exists() || m.Override != nil || !m.MayVote() {
 		return nil
 	}

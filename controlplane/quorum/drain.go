@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.
@@ -68,12 +67,12 @@ func (d Drains) IsStuck(host string) bool { return d.nodeBlocker(host).isLasting
 // checkLatecomers keeps a drain from finishing before a member that the controller has let start on the node is gone
 // again. The drain may have listed the pods before that. An override lifts this too, because a tenant can forge the mark.
 func (d Drains) checkLatecomers(m *Member) problem.Problem {
-	if nodedrain.IsLatecomer(m.Pod) {
+	if IsLatecomer(m.Pod) {
 		return problem.None
 	}
 	for _, g := range d.Groups {
 		for _, other := range g.On(m.Host) {
-			if other.MayVote() && other.Override == nil && nodedrain.IsLatecomer(other.Pod) {
+			if other.MayVote() && other.Override == nil && IsLatecomer(other.Pod) {
 				detail := "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first"
 				return problem.New(problem.StartedDuringDrain, detail, "wait until the controller has evicted it")
 			}
@@ -102,7 +101,7 @@ type Deadlock []string
 
 // Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails on a cordoned node can.
 func (d Drains) Deadlock() Deadlock {
-	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !nodedrain.Closed(d.Hosts[host]) })
+	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !IsClosed(d.Hosts[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, b := range d.waitsOf(host) {

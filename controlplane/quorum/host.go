@@ -7,8 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // Hosts holds the hosting cluster's nodes by name. They are read-only.
@@ -36,7 +34,7 @@ func (h Hosts) FreeMembers(host string) string {
 
 // Cordoned reports whether the node exists and is unschedulable. KubeVirt's drain taint counts as a cordon.
 func (h Hosts) Cordoned(name string) bool {
-	return nodedrain.IsUnschedulable(h[name]) || nodedrain.IsEvacuating(h[name])
+	return IsUnschedulable(h[name]) || IsEvacuating(h[name])
 }
 
 // Spare reports whether labels and taints let m run on a node that has no member of g.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // volumeAffinityConflict matches the scheduler's present and former words for nodes that cannot reach a pod's volumes.
@@ -100,7 +99,7 @@ func (h Hosts) describeMaintenance(name string) (state, remedy string) {
 	if maintenance := h[name].Annotations[markers.CordonedBy]; maintenance != "" {
 		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "`"
 	}
-	if nodedrain.HasMaintenanceTaint(h[name]) {
+	if HasMaintenanceTaint(h[name]) {
 		return "has the taint of a drain", whenDone + "end that maintenance"
 	}
 	return "is cordoned", whenDone + "run `kubectl uncordon " + name + "`"

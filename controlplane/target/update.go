@@ -1,9 +1,6 @@
 package target
 
-import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
-)
+import "github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 
 // update says why the target cluster may be about to take a node down. It is zero if there is no reason to expect that.
 type update struct {
@@ -17,13 +14,13 @@ func (s *snapshot) updateOf(node *item) update {
 		return update{}
 	}
 	const isUpdating = "the machine-config operator is updating its node in the target cluster"
-	machineConfig := nodedrain.MachineConfigUpdateOf(node.Metadata.Annotations)
+	machineConfig := quorum.MachineConfigUpdateOf(node.Metadata.Annotations)
 	switch {
-	case machineConfig == nodedrain.UpdateDegraded:
+	case machineConfig == quorum.UpdateDegraded:
 		return update{"its node in the target cluster is Degraded, because the machine-config operator has failed to update it", quorum.MachineConfigDegraded}
-	case machineConfig == nodedrain.UpdateWorking:
+	case machineConfig == quorum.UpdateWorking:
 		return update{isUpdating, quorum.MachineConfigWorking}
-	case machineConfig == nodedrain.UpdateQueued:
+	case machineConfig == quorum.UpdateQueued:
 		return update{reason: isUpdating}
 	case node.Spec.Unschedulable:
 		return update{reason: "its node in the target cluster is cordoned"}

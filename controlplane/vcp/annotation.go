@@ -7,12 +7,10 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
@@ -30,7 +28,7 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 		annotations[markers.AwaitsHost] = "true"
 	}
 	if s.failedMove(m) == "" {
-		annotations[failedmove.Annotation] = ""
+		annotations[hosting.FailedMoveAnnotation] = ""
 	}
 	if m.Agentless && m.CountedPhase().Votes() {
 		annotations[markers.HealthyVMI] = string(m.Instance)
@@ -121,9 +119,9 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 	switch {
 	case replacement.IsReplacing(m.Name):
 		return "The member is being replaced."
-	case nodedrain.Closed(node) && node.Annotations[markers.CordonedBy] != "":
+	case quorum.IsClosed(node) && node.Annotations[markers.CordonedBy] != "":
 		return "Node " + m.Host + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
-	case nodedrain.Closed(node):
+	case quorum.IsClosed(node):
 		return "Node " + m.Host + " is cordoned."
 	case s.Hosts.Drained(s.group, m):
 		return "The member waits for a node that is cordoned."

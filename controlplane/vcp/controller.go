@@ -29,7 +29,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/membership"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -141,7 +140,7 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 }
 
 func (r *Reconciler) requestsOfOwner(ctx context.Context, o client.Object) []reconcile.Request {
-	plane, _ := membership.PlaneOf(ctx, r.Client, o) // fails only at shutdown
+	plane, _ := hosting.PlaneOf(ctx, r.Client, o) // fails only at shutdown
 	if plane.Name == "" {
 		return nil
 	}

@@ -23,9 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -175,7 +173,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	if secret.DeletionTimestamp != nil { // a finalizer must not keep the password valid
 		return nil, unusableSecret(secret.Name, "is being deleted")
 	}
-	login, err := bmc.MemberLogin(secret)
+	login, err := vmpolicy.MemberLogin(secret)
 	if err != nil {
 		return nil, unusableSecret(secret.Name, err.Error())
 	}
@@ -211,7 +209,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 func hasGeneratedPassword(secret *corev1.Secret) bool {
 	password := string(secret.Data[corev1.BasicAuthPasswordKey])
 	isFromController := secret.Labels[markers.ManagedBy] == markers.Product && ptr.Deref(secret.Immutable, false)
-	return randompassword.IsGenerated(password) || isFromController && randompassword.IsUnmarked(password)
+	return auth.IsGeneratedPassword(password) || isFromController && auth.IsUnmarkedPassword(password)
 }
 
 func unusableSecret(secret, reason string) error {
@@ -282,7 +280,7 @@ func (s *scope) generateSecret(member, name string) *corev1.Secret {
 		ObjectMeta: metav1.ObjectMeta{Namespace: s.Plane.Namespace, Name: name, Labels: labels, OwnerReferences: []metav1.OwnerReference{vmpolicy.Owner(s.Plane)}},
 		Type:       corev1.SecretTypeBasicAuth, Immutable: new(true),
 		Data: map[string][]byte{
-			corev1.BasicAuthUsernameKey: []byte(user), corev1.BasicAuthPasswordKey: []byte(randompassword.Generate()),
+			corev1.BasicAuthUsernameKey: []byte(user), corev1.BasicAuthPasswordKey: []byte(auth.GeneratePassword()),
 		},
 	}
 }

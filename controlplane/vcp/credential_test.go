@@ -13,10 +13,10 @@ import (
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 )
 
 func TestPasswordWithALineBreakWorksAndGetsOneEvent(t *testing.T) {
@@ -53,7 +53,7 @@ func TestOnlyGeneratedPasswordsAreStoredWithADigest(t *testing.T) {
 		"new member":                       {isDigest: true},
 		"member of 52769e8":                {password: unmarked, isDigest: true},
 		"recreated with a chosen password": {password: "walnut-42"},
-		"provided and generated":           {password: randompassword.Generate(), provided: true, isDigest: true},
+		"provided and generated":           {password: auth.GeneratePassword(), provided: true, isDigest: true},
 		"provided and only looks random":   {password: unmarked, provided: true},
 	}
 	for name, tc := range tests {

@@ -12,10 +12,10 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -83,7 +83,7 @@ func (s *scope) noteWrongSize(format string, args ...any) {
 func (s *scope) lowerRejectedRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, size *resource.Quantity) error {
 	request := resource.MustParse("1Mi") // Kubernetes accepts a lower request only above the capacity
 	request.Add(*claim.Status.Capacity.Storage())
-	if wanted := quota.Request(size, claim.Spec.VolumeMode); wanted.Cmp(request) > 0 {
+	if wanted := capacity.StorageRequest(size, claim.Spec.VolumeMode); wanted.Cmp(request) > 0 {
 		request = wanted
 	}
 	if rejected := claim.Spec.Resources.Requests.Storage(); request.Cmp(*rejected) >= 0 {
@@ -103,7 +103,7 @@ func compareSize(claim *corev1.PersistentVolumeClaim, v *cdiv1.DataVolume, size 
 	if v != nil && v.Spec.Storage != nil && !v.Spec.Storage.Resources.Requests.Storage().IsZero() {
 		created = v.Spec.Storage.Resources.Requests.Storage()
 	}
-	wasRaised := size.Cmp(*created) > 0 && requested.Cmp(quota.Request(size, claim.Spec.VolumeMode)) < 0
+	wasRaised := size.Cmp(*created) > 0 && requested.Cmp(capacity.StorageRequest(size, claim.Spec.VolumeMode)) < 0
 	switch {
 	case requested.Cmp(*size) < 0, wasRaised:
 		return -1
@@ -136,7 +136,7 @@ func (s *scope) expandClaim(ctx context.Context, claim *corev1.PersistentVolumeC
 		s.noteWrongSize("PersistentVolumeClaim %s is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", claim.Name, size)
 		return nil
 	}
-	return s.setRequest(ctx, claim, quota.Request(size, claim.Spec.VolumeMode))
+	return s.setRequest(ctx, claim, capacity.StorageRequest(size, claim.Spec.VolumeMode))
 }
 
 func (s *scope) setRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, request resource.Quantity) error {

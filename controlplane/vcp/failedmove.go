@@ -3,10 +3,9 @@ package vcp
 import (
 	"errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/internal/failedmove"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/nodedrain"
 )
 
 // failedMoves returns the errors of the attempts to move members for a drain.
@@ -30,9 +29,9 @@ func (s *scope) failedMove(m *quorum.Member) string {
 	if m.VM == nil || m.Pod == nil {
 		return ""
 	}
-	mustLeave := m.MayVote() && s.Hosts.Cordoned(m.Host) && (nodedrain.IsLatecomer(m.Pod) || nodedrain.MustEvacuate(s.Hosts[m.Host], m.Pod))
+	mustLeave := m.MayVote() && s.Hosts.Cordoned(m.Host) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Hosts[m.Host], m.Pod))
 	if !mustLeave && !s.Hosts.Awaited(s.group, m) {
 		return ""
 	}
-	return failedmove.Of(m.VM, m.Pod)
+	return hosting.FailedMoveOf(m.VM, m.Pod)
 }

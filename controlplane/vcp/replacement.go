@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 )
 
 // finishReplacement ends a replacement once its member is healthy with a new VM and new disks. The command may have
@@ -27,7 +27,7 @@ func (s *scope) finishReplacement(ctx context.Context) error {
 	if old, err := s.findOldClaim(ctx, record); old != "" || err != nil {
 		return err
 	}
-	return replacement.Finish(ctx, s.Client, s.Plane, m.VM)
+	return hosting.FinishReplacement(ctx, s.Client, s.Plane, m.VM)
 }
 
 // awaitReplacedClaims keeps a new VM from using a claim that `replace` has yet to delete. Harvester lets it delete some

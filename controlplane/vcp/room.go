@@ -16,7 +16,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 // nextStep returns the next step of the rollout that gives no member a template with which it might not start.
@@ -105,7 +104,7 @@ func describeShortage(short capacity.Shortage) string {
 // checkQuotas is [scope.checkRoom] for the ResourceQuotas. It leaves out those with scopes, which may not count the member.
 func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration) (string, error) {
 	launcher := capacity.LauncherOfVM(s.desired[m.Name], config)
-	growth := func() quota.Amounts {
+	growth := func() capacity.Amounts {
 		return launcher.Resources().Usage().Plus(-1, presentLauncher(m, config, launcher.Quotas).Resources().Usage())
 	}
 	if growth().Shortfalls(nil) == nil {
@@ -124,7 +123,7 @@ func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubev
 	}
 	for i := range quotas.Items {
 		q := &quotas.Items[i]
-		if lacks := quota.Lacks(q, needed, nil); lacks != nil && !quota.IsScoped(q) {
+		if lacks := capacity.QuotaLacks(q, needed, nil); lacks != nil && !capacity.IsScopedQuota(q) {
 			s.requeueIn(roomRecheck)
 			return "ResourceQuota " + q.Name + " lacks " + strings.Join(lacks, ", ") + "; raise the quota or correct the spec", nil
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/datasource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
@@ -41,8 +40,8 @@ func (s *scope) resolveSourceRef(ctx context.Context, spec *cdiv1.DataVolumeSpec
 	if spec.SourceRef == nil {
 		return nil
 	}
-	source, err := datasource.Resolve(ctx, s.Live, spec.SourceRef)
-	if apierrors.IsNotFound(err) || errors.Is(err, datasource.ErrUnusable) {
+	source, err := hosting.ResolveDataSource(ctx, s.Live, spec.SourceRef)
+	if apierrors.IsNotFound(err) || errors.Is(err, hosting.ErrUnusableDataSource) {
 		return provisionError{v1alpha1.ReasonImportFailed, err.Error()}
 	}
 	spec.Source, spec.SourceRef = source, nil

@@ -15,7 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // userDataCheck caches what is wrong with the members' Secrets, because only generated Secrets are watched. It has none of
@@ -61,7 +61,7 @@ func (s *scope) specUserData(m *quorum.Member) string {
 	if s.desired[m.Name] == nil {
 		return ""
 	}
-	return userdata.SecretOf(s.desired[m.Name])
+	return vmpolicy.UserDataSecretOf(s.desired[m.Name])
 }
 
 // currentUserData returns the name of the Secret that the member would start with now, or "".
@@ -69,7 +69,7 @@ func (s *scope) currentUserData(m *quorum.Member) string {
 	if m.VM == nil {
 		return s.specUserData(m)
 	}
-	return userdata.SecretOf(m.VM)
+	return vmpolicy.UserDataSecretOf(m.VM)
 }
 
 // userDataProblem returns the next value of that field in the member's status. It stays if the Secret cannot be read.
@@ -108,10 +108,10 @@ func (s *scope) findUserDataProblem(ctx context.Context, name string) (string, e
 	var secret corev1.Secret
 	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &secret); {
 	case apierrors.IsNotFound(err):
-		return userdata.Problem(name, nil), nil
+		return vmpolicy.UserDataProblem(name, nil), nil
 	case err != nil:
 		return "", fmt.Errorf("failed to read user data Secret %s: %w", name, err)
 	default:
-		return userdata.Problem(name, &secret), nil
+		return vmpolicy.UserDataProblem(name, &secret), nil
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 func useUserData(name string) func(*v1alpha1.VirtualizedControlPlaneSpec) {
@@ -58,8 +58,8 @@ func TestMemberWhoseOldUserDataIsGoneIsUpdatedButNotDrained(t *testing.T) {
 
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = false })
 	require.Equal(t, "prod-0", s.evicted)
-	require.Equal(t, "new", userdata.SecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-0")))
-	require.Equal(t, "old", userdata.SecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-1")))
+	require.Equal(t, "new", vmpolicy.UserDataSecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-0")))
+	require.Equal(t, "old", vmpolicy.UserDataSecretOf(fetch[kubevirtv1.VirtualMachine](s, "prod-1")))
 }
 
 // The two members have the same problem in the same words, and only the hung one may go.
@@ -75,7 +75,7 @@ func withOldUserData(o *quorum.Objects) {
 	for i := range o.Machines {
 		old := &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "old"}}
 		spec := &o.Machines[i].Spec.Template.Spec
-		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: userdata.Disk, VolumeSource: kubevirtv1.VolumeSource{CloudInitNoCloud: old}})
+		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: vmpolicy.UserDataDisk, VolumeSource: kubevirtv1.VolumeSource{CloudInitNoCloud: old}})
 	}
 	o.Plane.Spec.Paused = true
 	useUserData("new")(&o.Plane.Spec)

@@ -21,7 +21,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -71,7 +71,7 @@ func (s *scope) buildVM(ctx context.Context, name string) (*kubevirtv1.VirtualMa
 	if len(kubeVirts.Items) > 0 {
 		capabilities = vmpolicy.CapabilitiesOf(&kubeVirts.Items[0], classes.Items)
 	}
-	if harvester.IsInstalled(classes.Items) && s.Plane.Spec.Architecture != "amd64" {
+	if kube.IsHarvester(classes.Items) && s.Plane.Spec.Architecture != "amd64" {
 		capabilities.EmptyTray = false // Harvester admits an empty drive only on SATA, which other architectures lack
 	}
 	vm, err := vmpolicy.Machine(s.Plane, vmpolicy.IndexOf(s.Plane, name), capabilities)
@@ -200,7 +200,7 @@ func (s *scope) patchWithDefaults(ctx context.Context, vm *kubevirtv1.VirtualMac
 func (s *scope) cachedDefaults(ctx context.Context) (vmpolicy.Defaults, error) {
 	var classes storagev1.StorageClassList
 	err := s.Client.List(ctx, &classes, client.UnsafeDisableDeepCopy)
-	return vmpolicy.Defaults{PriorityClass: true, ClaimVolumes: harvester.IsInstalled(classes.Items)}, err
+	return vmpolicy.Defaults{PriorityClass: true, ClaimVolumes: kube.IsHarvester(classes.Items)}, err
 }
 
 // readDefaults makes one API call. The permission for it is missing if only the image was upgraded.

@@ -18,7 +18,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 var image = strings.Repeat("\x00", 4000) + "CD001"
@@ -29,7 +29,7 @@ func serveImage(w http.ResponseWriter, r *http.Request) {
 
 func probeWithTimeout(t *testing.T, p *Prober, s Source) (Found, error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	defer cancel()
 	return p.Probe(ctx, s)
 }

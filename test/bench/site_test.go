@@ -20,7 +20,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -150,11 +150,11 @@ func siteFleet(t testing.TB, vms int) sim.Fleet {
 	}
 	for i := range vms {
 		labels := fmt.Sprintf("role: worker, rack: r%d", i%7)
-		fmt.Fprintf(&text, siteVM, "workers", fmt.Sprintf("worker-%d", i), labels, []string{"Always", "Halted"}[i%2], mac(0, i), randompassword.Generate())
+		fmt.Fprintf(&text, siteVM, "workers", fmt.Sprintf("worker-%d", i), labels, []string{"Always", "Halted"}[i%2], mac(0, i), auth.GeneratePassword())
 	}
 	for i := range vms / 3 * 3 {
 		plane := fmt.Sprintf("cp%d", i/3)
-		fmt.Fprintf(&text, siteVM, "planes", fmt.Sprintf("%s-%d", plane, i%3), "vcp-cluster: "+plane, "Always", mac(1, i), randompassword.Generate())
+		fmt.Fprintf(&text, siteVM, "planes", fmt.Sprintf("%s-%d", plane, i%3), "vcp-cluster: "+plane, "Always", mac(1, i), auth.GeneratePassword())
 	}
 	fleet, err := sim.ParseFleet(strings.NewReader(text.String()))
 	require.NoError(t, err)

@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -73,7 +72,7 @@ func TestFenceWorksDuringAFloodOfWrongLogins(t *testing.T) {
 		password string
 		flood    wrongLogin
 	}{
-		"generated password, guesses":       {randompassword.Generate(), guesses},
+		"generated password, guesses":       {auth.GeneratePassword(), guesses},
 		"chosen password, one old password": {"the-new-password", oldPassword},
 	}
 	for name, tc := range tests {
@@ -97,7 +96,7 @@ func TestGuessesLockOutAFenceAgentWithAChosenPassword(t *testing.T) {
 
 // Ironic has no session yet, as after its restart.
 func (i *ironic) testFlood(t *testing.T) {
-	m, generated := startMachine(t, running), randompassword.Generate()
+	m, generated := startMachine(t, running), auth.GeneratePassword()
 	m.createFenceUser(t, generated)
 	m.flood(t, guesses)
 	n := i.enrollAs(t, m, fenceUser, generated)
@@ -112,7 +111,7 @@ func BenchmarkFenceDuringAFlood(b *testing.B) {
 	for name, next := range map[string]wrongLogin{"guesses": guesses, "old password": oldPassword, "other names": otherNames} {
 		b.Run(name, func(b *testing.B) {
 			m := startMachine(b, running)
-			login := m.createFenceUser(b, randompassword.Generate())
+			login := m.createFenceUser(b, auth.GeneratePassword())
 			var usual, flooded []float64
 			for range rounds {
 				usual = append(usual, m.timeFence(b, login).Seconds())

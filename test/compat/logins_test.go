@@ -13,7 +13,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
@@ -38,7 +37,7 @@ func (u *rollingUpdate) checkCreatedAccounts() {
 		created := replica.With(admin).Do(u.T, "POST "+accountsURI, map[string]string{"UserName": user, "Password": password, "RoleId": "Operator"})
 		require.Equal(u.T, http.StatusCreated, created.Status, created.Text)
 	}
-	released, current, generated := u.replicas[0], u.replicas[1], randompassword.Generate()
+	released, current, generated := u.replicas[0], u.replicas[1], auth.GeneratePassword()
 	create(current, "fence", generated)
 	sessions := u.logInEverywhere("fence", generated)
 

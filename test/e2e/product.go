@@ -19,7 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/kubevirt-redfish/apptest"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/serve"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/notify"
@@ -77,7 +77,7 @@ func Start(t testing.TB, c Config) *Product {
 	cluster.Wrap(func(next http.RoundTripper) http.RoundTripper { return callCounter{t, next, p} })
 	cluster.Wrap(c.Wrap)
 	listening, done := make(chan struct{}), make(chan error, 1)
-	options := apptest.Options{
+	options := serve.Embedded{
 		Cluster: cluster, Namespace: c.Namespace, Accounts: c.Users, Now: c.Now, ConfigDir: t.TempDir(),
 		Logger:      slog.New(slog.NewJSONHandler(p.Log, nil)),
 		EditBackend: c.editBackend,
@@ -85,7 +85,7 @@ func Start(t testing.TB, c Config) *Product {
 	}
 	ctx, cancel := context.WithCancel(context.WithoutCancel(t.Context()))
 	t.Cleanup(cancel)
-	go func() { done <- apptest.Serve(ctx, options, c.Audiences) }()
+	go func() { done <- serveInProcess(ctx, options, c.Audiences) }()
 	select {
 	case <-listening:
 	case err := <-done:

@@ -5,8 +5,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 )
 
 const mebibyte, gibibyte = 1 << 20, 1 << 30
@@ -20,7 +20,7 @@ func diskSize(claim *corev1.PersistentVolumeClaimSpec, volume *cdiv1.DataVolume)
 	// CDI has added the file system's overhead to the request, which may have been raised since.
 	size := volume.Spec.Storage.Resources.Requests.Storage().Value()
 	for next := (size/gibibyte + 1) * gibibyte; ; next += gibibyte {
-		if needed := quota.Request(resource.NewQuantity(next, resource.BinarySI), claim.VolumeMode); needed.Cmp(*request) > 0 {
+		if needed := capacity.StorageRequest(resource.NewQuantity(next, resource.BinarySI), claim.VolumeMode); needed.Cmp(*request) > 0 {
 			return sizeWithin(size)
 		}
 		size = next

@@ -12,7 +12,6 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -90,11 +89,11 @@ func summary(h v1alpha1.VirtualizedControlPlaneSpec) string {
 func hardwareOf(vm *vmiSpec) v1alpha1.VirtualizedControlPlaneSpec {
 	cpu, memory := ptr.Deref(vm.Domain.CPU, kubevirtv1.CPU{}), ptr.Deref(vm.Domain.Memory, kubevirtv1.Memory{})
 	spec := v1alpha1.VirtualizedControlPlaneSpec{
-		CPU: vmsize.CPUs(&vm.Domain), DedicatedCPUs: cpu.DedicatedCPUPlacement,
+		CPU: vmpolicy.GuestCPUs(&vm.Domain), DedicatedCPUs: cpu.DedicatedCPUPlacement,
 		Hugepages: ptr.Deref(memory.Hugepages, kubevirtv1.Hugepages{}).PageSize, Architecture: cmp.Or(vm.Architecture, "amd64"),
 		Firmware: v1alpha1.FirmwareBIOS, Networks: networksOf(vm),
 	}
-	spec.Memory = sizeOf(vmsize.Memory(&vm.Domain), mebibyte)
+	spec.Memory = sizeOf(vmpolicy.GuestMemory(&vm.Domain), mebibyte)
 	if mode := vmpolicy.BootMode(vm); mode == vmpolicy.FirmwareUEFI || mode == vmpolicy.FirmwareSecureBoot {
 		spec.Firmware = v1alpha1.Firmware(mode)
 	}

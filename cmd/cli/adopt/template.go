@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -40,7 +39,7 @@ func dropReplaced(own, generated *vmiSpec) {
 	if generated.ReadinessProbe != nil {
 		own.ReadinessProbe = nil
 	}
-	dropMemorySize(&own.Domain.Resources, vmsize.Memory(&own.Domain))
+	dropMemorySize(&own.Domain.Resources, vmpolicy.GuestMemory(&own.Domain))
 	dropCPUCount(&own.Domain.Resources, generated.Domain.CPU)
 }
 

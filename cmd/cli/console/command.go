@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // resetAttributes undoes a guest's colours and hidden cursor.
@@ -137,7 +138,7 @@ func (f *consoleFlags) attachToSystem(ctx context.Context, cmd *cobra.Command) e
 	if err != nil {
 		return err
 	}
-	return attachTerminal(ctx, cmd, bmc.NewClient(f.address.Service, login.Authorization, f.bmc.Transport), f.address)
+	return attachTerminal(ctx, cmd, bmcclient.NewClient(f.address.Service, login.Authorization, f.bmc.Transport), f.address)
 }
 
 func (f *consoleFlags) attachToVM(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) error {
@@ -172,7 +173,7 @@ func (f *consoleFlags) findVM(ctx context.Context, cmd *cobra.Command, c *cmduti
 	return finder.Find(ctx, targets[0])
 }
 
-func attachTerminal(ctx context.Context, cmd *cobra.Command, client *bmc.Client, address bmc.Address) error {
+func attachTerminal(ctx context.Context, cmd *cobra.Command, client *bmcclient.Client, address bmc.Address) error {
 	fd, interactive := cmdutil.TerminalOf(cmd.InOrStdin())
 	screen := &consoleScreen{out: cmd.OutOrStdout(), err: cmd.ErrOrStderr()}
 	attach := func(ctx context.Context) error {

@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -38,7 +39,7 @@ type Options struct {
 
 type session struct {
 	Options
-	client  *bmc.Client
+	client  *bmcclient.Client
 	address bmc.Address
 	input   chan []byte
 	gate    atomic.Pointer[inputGate]
@@ -49,7 +50,7 @@ type session struct {
 
 // Attach copies between the streams and the console, and reconnects when the server's close code allows it. It returns
 // nil when the user detaches or ctx ends; the end of o.In does not detach. A Read of o.In may outlast the call.
-func Attach(ctx context.Context, c *bmc.Client, address bmc.Address, o Options) error {
+func Attach(ctx context.Context, c *bmcclient.Client, address bmc.Address, o Options) error {
 	o.SilenceLimit, o.RetryDelay = cmp.Or(o.SilenceLimit, 20*time.Second), cmp.Or(o.RetryDelay, 500*time.Millisecond)
 	ctx, detach := context.WithCancel(ctx)
 	defer detach()
@@ -130,7 +131,7 @@ func (s *session) copyOutput(conn *websocket.Conn) error {
 		extendDeadline()
 		return pong(data)
 	})
-	conn.SetReadLimit(bmc.MaxResponseBytes)
+	conn.SetReadLimit(bmcclient.MaxResponseBytes)
 	for {
 		extendDeadline()
 		messageType, message, err := conn.ReadMessage()

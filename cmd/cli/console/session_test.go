@@ -15,8 +15,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func systemWith(uri string) http.HandlerFunc {
@@ -84,9 +85,9 @@ func attach(t *testing.T, o Options, system http.HandlerFunc, handshakes ...http
 	if o.In == nil {
 		o.In, o.RetryDelay = strings.NewReader(""), time.Millisecond
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout)
+	ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout)
 	defer cancel()
-	err := Attach(ctx, bmc.NewClient(address.Service, "Bearer token", bmc.Transport{}), address, o)
+	err := Attach(ctx, bmcclient.NewClient(address.Service, "Bearer token", bmcclient.Transport{}), address, o)
 	require.NoError(t, ctx.Err())
 	return append(lines, fmt.Sprint(err))
 }

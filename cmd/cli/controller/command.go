@@ -15,13 +15,13 @@ import (
 	"k8s.io/klog/v2"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/logging"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 )
 
 type options struct {
@@ -97,8 +97,8 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 // parseTLS accepts suites that do not fit the webhook's RSA key. The chart passes the BMC server's list, and the API
 // server uses TLS 1.3 anyway.
 func (o *options) parseTLS() error {
-	policy, err := tlspolicy.Parse(o.tlsMinVersion, o.tlsCipherSuites)
-	if errors.Is(err, tlspolicy.ErrVersion) {
+	policy, err := tlscert.ParsePolicy(o.tlsMinVersion, o.tlsCipherSuites)
+	if errors.Is(err, tlscert.ErrVersion) {
 		return fmt.Errorf("--tls-min-version %w", err)
 	}
 	if err != nil {

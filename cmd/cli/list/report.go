@@ -10,8 +10,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // report is the command's output.
@@ -132,7 +132,7 @@ func (r row) power() string {
 func (r row) images() string {
 	images := make([]string, len(r.Media))
 	for i, m := range r.Media {
-		images[i] = bootimage.Readable(m.Image)
+		images[i] = oem.ReadableImage(m.Image)
 	}
 	return strings.Join(images, ",")
 }

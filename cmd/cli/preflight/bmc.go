@@ -18,6 +18,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const fixBMCURL = "set spec.bmc.url to where installers reach the BMC server"
@@ -59,7 +61,7 @@ func (p *Prober) readLogin(ctx context.Context, plane *v1alpha1.VirtualizedContr
 	if err != nil {
 		return address, login, preflight.NotChecked.Because("Failed to read the credentials of %s: %v.", m.Name, err).WithFix("grant RBAC permission to get that Secret")
 	}
-	if login, err = bmc.MemberLogin(&secret); err != nil {
+	if login, err = vmpolicy.MemberLogin(&secret); err != nil {
 		return address, login, preflight.Failed.Because("The Secret %s %v.", m.BMCSecretName, err).WithFix("correct that Secret")
 	}
 	return address, login, preflight.Result{Status: preflight.Passed}
@@ -82,7 +84,7 @@ func (p *Prober) checkLogin(ctx context.Context, plane *v1alpha1.VirtualizedCont
 
 // checkIdentity finds a copied control plane whose installer would overwrite the original.
 func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address bmc.Address, login bmc.Login) preflight.Result {
-	c := bmc.NewClient(address.Service, login.Authorization(), p.transportFor(t.Plane))
+	c := bmcclient.NewClient(address.Service, login.Authorization(), p.transportFor(t.Plane))
 	defer c.CloseIdleConnections()
 	err := bmcaccess.VerifyAddress(ctx, t, address, c)
 	switch {
@@ -96,7 +98,7 @@ func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address 
 }
 
 // transportFor also trusts the certificate in the control plane's status, which a team cannot read elsewhere.
-func (p *Prober) transportFor(plane *v1alpha1.VirtualizedControlPlane) bmc.Transport {
+func (p *Prober) transportFor(plane *v1alpha1.VirtualizedControlPlane) bmcclient.Transport {
 	transport := p.BMC
 	if certificate := bmc.FirstCertificate([]byte(plane.Status.BMCCertificate)); certificate != nil {
 		transport.TLS = p.BMC.TLS.Clone()
@@ -109,7 +111,7 @@ func (p *Prober) transportFor(plane *v1alpha1.VirtualizedControlPlane) bmc.Trans
 // endpoint is the server at an address of one control plane.
 type endpoint struct {
 	service   bmc.Service
-	transport bmc.Transport
+	transport bmcclient.Transport
 	// awaitsCertificate is true if the user can verify the server only once the control plane has a status.
 	awaitsCertificate bool
 }
@@ -127,23 +129,23 @@ func (e endpoint) checkPath(ctx context.Context, path, authorization string) pre
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	c := bmc.NewClient(service, authorization, e.transport)
+	c := bmcclient.NewClient(service, authorization, e.transport)
 	defer c.CloseIdleConnections()
 	err := c.Get(ctx, path, nil)
 	switch {
 	case err == nil:
 		return preflight.Result{Status: preflight.Passed}
-	case errors.As(err, new(*bmc.StatusError)):
+	case errors.As(err, new(*bmcclient.StatusError)):
 		return preflight.Failed.Because("%s: %s.", service.URL(path), strings.TrimSuffix(err.Error(), ".")).
 			WithFix("check the member's Secret, and that the address points to this cluster's BMC server")
-	case bmc.IsForAnotherName(err):
-		return preflight.Failed.Because("%v.", err).WithFix(bmc.FixCertificateName)
-	case bmc.IsUntrusted(err) && e.awaitsCertificate:
+	case bmcclient.IsForAnotherName(err):
+		return preflight.Failed.Because("%v.", err).WithFix(bmcclient.FixCertificateName)
+	case bmcclient.IsUntrusted(err) && e.awaitsCertificate:
 		return preflight.NotChecked.Because("The certificate of %s cannot be verified before the control plane exists.", service).
 			WithFix("run it again when the control plane is provisioned, or pass --ca-file")
-	case bmc.IsUntrusted(err):
+	case bmcclient.IsUntrusted(err):
 		return preflight.Failed.Because("%v.", err).WithFix("pass the certificate's CA to the installer and --ca-file, or renew the certificate if it has expired")
-	case bmc.IsHandshakeRefused(err):
+	case bmcclient.IsHandshakeRefused(err):
 		return preflight.Failed.Because("%v.", err).WithFix("if the server requires a client certificate, pass one to the installer, --client-cert and --client-key")
 	case bmc.IsInCluster(service.Hostname()):
 		return preflight.NotChecked.Because("%s is only reachable inside the hosting cluster.", service).

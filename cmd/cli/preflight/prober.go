@@ -10,14 +10,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 const requestTimeout = 30 * time.Second
 
 // Options configures the optional checks.
 type Options struct {
-	BMC bmc.Transport
+	BMC bmcclient.Transport
 	// IsCertificateHidden is true if the user cannot read the server's certificate from the installation.
 	IsCertificateHidden bool
 	// Roots holds additional CAs for the image server in PEM.

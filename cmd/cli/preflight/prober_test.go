@@ -27,8 +27,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
@@ -61,7 +61,7 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Name: "a", UID: "a"}}
-			p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(c.roots, nil)}}, Client: fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(vm, &corev1.Secret{
+			p := Prober{Options: Options{BMC: bmcclient.Transport{TLS: bmcTLSConfig(c.roots, nil)}}, Client: fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(vm, &corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Name: "bmc", Labels: map[string]string{markers.Credentials: c.label}}, Data: map[string][]byte{"username": []byte("admin"), "password": []byte(c.password)},
 			}).Build()}
 			var plane v1alpha1.VirtualizedControlPlane
@@ -78,7 +78,7 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 func TestATeamsNewControlPlaneDoesNotFailForACertificateThatItWillPublish(t *testing.T) {
 	server := httptest.NewTLSServer(http.NotFoundHandler())
 	defer server.Close()
-	p := Prober{Options: Options{BMC: bmc.Transport{TLS: bmcTLSConfig(nil, nil)}, IsCertificateHidden: true}}
+	p := Prober{Options: Options{BMC: bmcclient.Transport{TLS: bmcTLSConfig(nil, nil)}, IsCertificateHidden: true}}
 	var plane v1alpha1.VirtualizedControlPlane
 	plane.Spec.BMC.URL = server.URL
 	require.Regexp(t, "NotChecked .*before the control plane exists", p.checkBMC(t.Context(), &plane))

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // RehearsalOptions configures the rehearsal of an installation with [Options.ISO].
@@ -38,7 +39,7 @@ type rehearsal struct {
 	isCreationUncertain bool
 
 	address bmc.Address
-	session *bmc.Client
+	session *bmcclient.Client
 	// hasRebootPolicy and hasSeenFirmware say whether the server has a means to notice the guest's reboot.
 	hasRebootPolicy, hasSeenFirmware bool
 }

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
@@ -40,7 +40,7 @@ func (r *rehearsal) explain(ctx context.Context, s step, err error) preflight.Re
 	}
 	found, _ := r.findObjects(ctx, objects{r.plane.UID: r.plane})
 	result.Detail = text.Join(r.warningsAbout(ctx, found), "; ", maxWarnings)
-	if quota.IsExceeded(result.Reason + result.Detail) {
+	if kube.IsQuotaExceeded(result.Reason + result.Detail) {
 		return result.WithFix("raise that ResourceQuota")
 	}
 	if claim := unboundEFIState(found); claim != nil {

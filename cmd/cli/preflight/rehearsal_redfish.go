@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -117,7 +117,7 @@ func (r *rehearsal) logIn(ctx context.Context) (preflight.Result, error) {
 	if result.Status != preflight.Passed {
 		return result, nil
 	}
-	r.address, r.session = address, bmc.NewClient(address.Service, login.Authorization(), r.transportFor(r.plane))
+	r.address, r.session = address, bmcclient.NewClient(address.Service, login.Authorization(), r.transportFor(r.plane))
 	if address.Service.UsesTLS() {
 		r.awaitLogin(ctx)
 	}
@@ -133,7 +133,7 @@ func (r *rehearsal) awaitLogin(ctx context.Context) {
 	defer cancel()
 	_ = r.wait().Until(ctx, func(ctx context.Context) (bool, error) {
 		err := r.session.Get(ctx, r.address.Path(), nil)
-		return !bmc.HasStatus(err, http.StatusUnauthorized) && !bmc.HasStatus(err, http.StatusNotFound), nil
+		return !bmcclient.HasStatus(err, http.StatusUnauthorized) && !bmcclient.HasStatus(err, http.StatusNotFound), nil
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/vm"
-	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
 // failReplacement leaves a new member that never becomes healthy, and returns the options to start over.
@@ -45,7 +45,7 @@ func TestAgainSparesAMemberThatBecomesHealthyDuringTheQuestion(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		o := c.failReplacement()
 		o.Confirm = func(ctx context.Context, _ string, _ []string) error {
-			return replacementrecord.Finish(ctx, c, c.plane(), c.vm())
+			return hosting.FinishReplacement(ctx, c, c.plane(), c.vm())
 		}
 		require.ErrorContains(t, c.run(o), "someone else has changed")
 		require.Empty(t, c.writes)

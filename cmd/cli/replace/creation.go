@@ -19,7 +19,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -47,7 +46,7 @@ func (r *replacement) checkCreation(ctx context.Context, s *state, want *kubevir
 	for _, disk := range vmpolicy.DataVolumesOf(s.Plane, want) {
 		r.noteSmallerDisk(disk, deleted)
 	}
-	if name := userdata.SecretOf(want); name != "" {
+	if name := vmpolicy.UserDataSecretOf(want); name != "" {
 		r.notes = append(r.notes, "The new VM gets the user data in Secret "+name+", which must join the existing cluster instead of creating one.")
 	}
 	return nil

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 )
 
 // checkDeletions tries each deletion in a dry run, so that a refusal cannot leave the member with half of its disks.
@@ -27,7 +27,7 @@ func (r *replacement) checkDeletions(ctx context.Context, s *state) error {
 // awaitsOldVM reports whether a deletion was refused only until the old VM has been deleted.
 func (r *replacement) awaitsOldVM(s *state, err error) bool {
 	hasNewVM := s.member.VM != nil && s.oldVM(r.record) == nil
-	return !hasNewVM && harvester.IsProtectedFor(err, r.Member)
+	return !hasNewVM && kube.IsProtectedFor(err, r.Member)
 }
 
 // deleteNext deletes the VM once no volume is left that can be deleted before it.

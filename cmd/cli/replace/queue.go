@@ -12,10 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/healthlease"
 )
 
 // queue holds the replacements of one run, in their order.
@@ -35,8 +35,8 @@ func planQueue(ctx context.Context, c client.Client, o Options) (queue, error) {
 	if err != nil {
 		return nil, err
 	}
-	stored, _ := member.ReplacementOf(plane) // any error recurs when the control plane is read
-	_, err = healthlease.Read(ctx, c)        // likewise
+	stored, _ := member.ReplacementOf(plane)  // any error recurs when the control plane is read
+	_, err = hosting.ReadHealthLeases(ctx, c) // likewise
 	p := planner{stored: stored, template: replacement{Options: o, client: c, plane: plane.Name, areLeasesHidden: apierrors.IsForbidden(err)}}
 	q := p.unfinished()
 	if err := p.retry(ctx, q[0].report, func() error { return q.plan(ctx, p.finished()) }); err != nil {

@@ -23,7 +23,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 func storage(size string) corev1.ResourceList {
@@ -177,7 +177,7 @@ func TestUnreadableUserDataIsJudgedByTheControllersStatus(t *testing.T) {
 			o.Plane.Status.Members[0].UserDataProblem = problem
 			source := kubevirtv1.VolumeSource{CloudInitNoCloud: &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "data"}}}
 			spec := &o.Machines[0].Spec.Template.Spec
-			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: userdata.Disk, VolumeSource: source})
+			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: vmpolicy.UserDataDisk, VolumeSource: source})
 		}
 		inCluster(t, withUserData, func(t *testing.T, c *cluster) {
 			c.WithWatch = interceptor.NewClient(c.WithWatch, interceptor.Funcs{

@@ -19,12 +19,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli/vm"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 )
 
 var wantDeletions = []string{
@@ -358,7 +358,7 @@ func TestAReplacementThatEndsDuringAReadIsNotRepeated(t *testing.T) {
 		c.WithWatch = interceptor.NewClient(api, interceptor.Funcs{
 			List: func(ctx context.Context, _ client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 				if _, afterVMs := list.(*corev1.PodList); afterVMs {
-					require.NoError(t, replacementrecord.Finish(ctx, api, c.plane(), c.vm()))
+					require.NoError(t, hosting.FinishReplacement(ctx, api, c.plane(), c.vm()))
 				}
 				return api.List(ctx, list, options...)
 			},

@@ -12,7 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	replacementrecord "github.com/kubevirt-redfish/kubevirt-redfish/internal/replacement"
 )
 
 // step reads the control plane and takes the next action, if there is one.
@@ -60,7 +59,7 @@ func (r *replacement) resume(ctx context.Context, s *state) error {
 	case r.Target != nil:
 		return r.confirmJoin(ctx, s)
 	default:
-		return replacementrecord.Finish(ctx, r.client, s.Plane, s.member.VM)
+		return hosting.FinishReplacement(ctx, r.client, s.Plane, s.member.VM)
 	}
 }
 
@@ -76,7 +75,7 @@ func (r *replacement) confirmJoin(ctx context.Context, s *state) error {
 			return err
 		}
 	}
-	if err := replacementrecord.Mark(ctx, r.client, s.member.VM, &r.record); err != nil {
+	if err := hosting.MarkReplacement(ctx, r.client, s.member.VM, &r.record); err != nil {
 		return err
 	}
 	return r.advance(ctx, s, member.StageJoined)
@@ -85,7 +84,7 @@ func (r *replacement) confirmJoin(ctx context.Context, s *state) error {
 // handOver leaves the record for the next member to overwrite, so that drains keep waiting.
 func (r *replacement) handOver(ctx context.Context, s *state) error {
 	if r.isLast {
-		if err := replacementrecord.End(ctx, r.client, s.Plane); err != nil {
+		if err := hosting.EndReplacement(ctx, r.client, s.Plane); err != nil {
 			return err
 		}
 	}

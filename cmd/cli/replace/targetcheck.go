@@ -12,7 +12,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/userdata"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // checkTarget fails if the old member could not be taken out of the target cluster, or the new one could not join it.
@@ -60,7 +60,7 @@ func isOneOf(ctx context.Context, host string, addresses []string) bool {
 
 // checkJoin applies to a member that joins by itself. Its user data runs only once, so an expired token costs the new disks too.
 func (r *replacement) checkJoin(ctx context.Context, want *kubevirtv1.VirtualMachine) error {
-	name := userdata.SecretOf(want)
+	name := vmpolicy.UserDataSecretOf(want)
 	if name == "" {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (r *replacement) checkJoin(ctx context.Context, want *kubevirtv1.VirtualMac
 	} else if err != nil {
 		return fmt.Errorf("failed to get Secret %s: %w", name, err)
 	}
-	if err := r.Target.CheckJoin(ctx, userdata.In(&secret), r.Now()); err != nil {
+	if err := r.Target.CheckJoin(ctx, vmpolicy.UserDataIn(&secret), r.Now()); err != nil {
 		return fmt.Errorf("the new VM could not join with Secret %s: %w", name, err)
 	}
 	return nil

@@ -16,9 +16,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 	clientcache "k8s.io/client-go/tools/cache"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/apiretry"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 )
 
 const (
@@ -113,7 +113,7 @@ func (p *adminPassword) ensure(ctx context.Context, secret *corev1.Secret) error
 		p.stored.Store(secret)
 		return nil
 	}
-	password, message := []byte(randompassword.Generate()), "generated the admin password"
+	password, message := []byte(auth.GeneratePassword()), "generated the admin password"
 	if p.wasRemovedFrom(secret) {
 		password, message = p.current(), "restored the admin password, which was removed from its Secret"
 	}

@@ -14,9 +14,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 const adminSecret = "admin"
@@ -91,7 +91,7 @@ func TestReplicasAgreeOnOneGeneratedPasswordAndDoNotLogIt(t *testing.T) {
 
 	stored := f.read(t).Data
 	require.Equal(t, "admin", string(stored["username"]))
-	require.True(t, randompassword.IsGenerated(string(stored["password"])))
+	require.True(t, auth.IsGeneratedPassword(string(stored["password"])))
 	var log string
 	for i, replica := range replicas {
 		require.Equal(t, stored["password"], replica.current())
@@ -133,7 +133,7 @@ func TestRemovedAdminPasswordIsRestoredAndAnEmptyOneIsGenerated(t *testing.T) {
 		require.Eventually(t, func() bool {
 			password = string(f.read(t).Data["password"])
 			return strings.TrimSpace(password) != "" && password == string(s.storedPassword())
-		}, testwait.Timeout, 5*time.Millisecond)
+		}, poll.Timeout, 5*time.Millisecond)
 		return password
 	}
 

@@ -18,7 +18,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/tlspolicy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 )
 
@@ -78,7 +77,7 @@ func (s *server) startCertificates(ctx context.Context, h *hostingCluster, runni
 }
 
 // keyCheck rejects a certificate that the configured cipher suites cannot use.
-func keyCheck(policy tlspolicy.Policy) func(*x509.Certificate) error {
+func keyCheck(policy tlscert.Policy) func(*x509.Certificate) error {
 	return func(leaf *x509.Certificate) error {
 		if err := policy.CheckKey(leaf.PublicKeyAlgorithm); err != nil {
 			return fmt.Errorf("cipher_suites %w", err)

@@ -13,8 +13,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/coalesce"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/loginproof"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -61,9 +61,9 @@ func (s *server) openEndpoints(ctx context.Context, h *hostingCluster, running *
 	s.service = service
 	eps := &endpoints{lifecycle: s.newLifecycle(h)}
 	handler := eps.lifecycle.closeWhenStopping(withForwardedFor(ui.Handler(service), s.config.Server.Proxies()))
-	eps.redfish = &endpoint{coalesce.Listener{TCPListener: listener.(*net.TCPListener)}, newHTTPServer(handler, s.logger)}
+	eps.redfish = &endpoint{redfish.CoalescingListener{TCPListener: listener.(*net.TCPListener)}, newHTTPServer(handler, s.logger)}
 	eps.redfish.server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
-		return coalesce.Context(loginproof.WithLogin(ctx), conn)
+		return redfish.WithCoalescing(auth.WithConnectionLogin(ctx), conn)
 	}
 	eps.redfish.server.RegisterOnShutdown(service.EndStreams)
 	running.Go(func() { service.Run(ctx) })

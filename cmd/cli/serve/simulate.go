@@ -20,7 +20,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/logging"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 )
@@ -174,7 +173,7 @@ func (s *server) configureSimulation(ctx context.Context, h *hostingCluster, sou
 
 func (s *server) adminPassword() (secretFile, error) {
 	if s.options.AdminPasswordFile == "" {
-		return secretFile{text: randompassword.Generate()}, nil
+		return secretFile{text: auth.GeneratePassword()}, nil
 	}
 	return readSecretFile("--admin-password-file", s.options.AdminPasswordFile, s.logger)
 }

@@ -16,9 +16,9 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // writeKeyPair writes a self-signed key pair for loopback and returns the paths.
@@ -67,7 +67,7 @@ func TestSimulatorRejectsInvalidOptions(t *testing.T) {
 		"an unknown fleet": {simulateOptions{Fleet: "/nowhere"}, "fleet: open /nowhere: no such file or directory"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), testwait.Timeout) // in case it starts after all
+			ctx, cancel := context.WithTimeout(t.Context(), poll.Timeout) // in case it starts after all
 			defer cancel()
 			var out bytes.Buffer
 			tc.options.Listen = "127.0.0.1:0"

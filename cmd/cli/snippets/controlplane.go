@@ -16,6 +16,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/prefetch"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // Selection selects members of a VirtualizedControlPlane, worker VMs in its namespace, or both.
@@ -100,13 +101,13 @@ func (p *ControlPlane) readLoginsAndDisks(ctx context.Context, c client.Reader) 
 		if err := m.ReadDisks(ctx, c, p.VirtualizedControlPlane); err != nil {
 			return fmt.Errorf("member %s: %w", m.Name, err)
 		}
-		if err := m.readLogin(ctx, c, bmc.MemberLogin); err != nil {
+		if err := m.readLogin(ctx, c, vmpolicy.MemberLogin); err != nil {
 			return fmt.Errorf("member %s: %w", m.Name, err)
 		}
 	}
 	for _, m := range p.Workers {
 		if m.BMCSecretName != "" {
-			if err := m.readLogin(ctx, c, bmc.VMLogin); err != nil {
+			if err := m.readLogin(ctx, c, vmpolicy.VMLogin); err != nil {
 				return fmt.Errorf("VM %s: %w", m.Name, err)
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/vmsize"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -46,10 +45,10 @@ func (s *snippet) sizeProblem(h *host) string {
 	var needs []string
 	want := s.minimumFor(h)
 	if h.VM.Spec.Instancetype == nil {
-		if vmsize.CPUs(&h.spec.Domain) < want.cpus {
+		if vmpolicy.GuestCPUs(&h.spec.Domain) < want.cpus {
 			needs = append(needs, fmt.Sprintf("%d CPUs%s", want.cpus, want.cpuNote))
 		}
-		if vmsize.Memory(&h.spec.Domain) < want.memoryGiB<<30-memoryTolerance {
+		if vmpolicy.GuestMemory(&h.spec.Domain) < want.memoryGiB<<30-memoryTolerance {
 			needs = append(needs, fmt.Sprintf("%dGi of memory", want.memoryGiB))
 		}
 	}

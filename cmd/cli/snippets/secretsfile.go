@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // This file keeps one Secret in the directory of --dir for each of its BareMetalHosts.
@@ -147,7 +148,7 @@ func readWorkerLogin(ctx context.Context, c client.Reader, vm *kubevirtv1.Virtua
 	if err := c.Get(ctx, client.ObjectKey{Namespace: vm.Namespace, Name: named.Secret}, &secret); err != nil {
 		return bmc.Login{}, err
 	}
-	login, err := bmc.VMLogin(&secret)
+	login, err := vmpolicy.VMLogin(&secret)
 	if err != nil {
 		return bmc.Login{}, fmt.Errorf("the Secret %s %w", secret.Name, err)
 	}

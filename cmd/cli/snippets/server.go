@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // settleTime is how long the server may take to load a new VM or password.
@@ -96,5 +96,5 @@ func readSystem(ctx context.Context, access *bmcaccess.Access, settled time.Time
 }
 
 func isRefusal(err error) bool {
-	return errors.As(err, new(*bmc.StatusError)) || errors.Is(err, bmcaccess.ErrNotExposed) || errors.Is(err, bmcaccess.ErrOtherVM)
+	return errors.As(err, new(*bmcclient.StatusError)) || errors.Is(err, bmcaccess.ErrNotExposed) || errors.Is(err, bmcaccess.ErrOtherVM)
 }

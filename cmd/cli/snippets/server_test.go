@@ -27,6 +27,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	objects "github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
@@ -70,7 +71,7 @@ func (d *served) ask(t *testing.T, o Options) (_ *snippet, warnings string) {
 	s := d.newSnippet(t, o)
 	cluster := kubeconfig.Cluster{Config: &rest.Config{Host: "https://127.0.0.1:1"}}
 	s.askServer(t.Context(), bmcaccess.NewFinder(d.installation.AddTo(d.Builder()).Build(), cluster, bmcaccess.Options{
-		Transport: bmc.Transport{TLS: &tls.Config{}}, Report: func(string) {},
+		Transport: bmcclient.Transport{TLS: &tls.Config{}}, Report: func(string) {},
 	}), d.settled)
 	s.warn()
 	return s, warnings

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // warn reports the reasons why the snippet may not install.
@@ -82,9 +83,9 @@ func (s *snippet) certificateWarning() string {
 		return len(c.DNSNames)+len(c.IPAddresses) == 0 || c.VerifyHostname(service.Hostname()) == nil
 	}
 	switch {
-	case s.needsCA() && bmc.IsForAnotherName(s.caErr):
+	case s.needsCA() && bmcclient.IsForAnotherName(s.caErr):
 		return "the installer will reject the BMC's certificate, which is not valid for " + service.Hostname() +
-			". Unless a proxy of your own ends TLS there, " + bmc.FixCertificateName
+			". Unless a proxy of your own ends TLS there, " + bmcclient.FixCertificateName
 	case s.needsCA():
 		const warning = "the installer will reject the BMC's certificate unless it already trusts its CA; " +
 			"use --ca-file, or --insecure if the installer cannot be given a CA"
@@ -97,7 +98,7 @@ func (s *snippet) certificateWarning() string {
 	case len(current) == 0:
 		return "verification will fail: the certificate for the BMC has expired or is not valid yet"
 	case !slices.ContainsFunc(current, mayVerify):
-		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; " + bmc.FixCertificateName
+		return "verification will fail: the certificate in --ca-file is not valid for " + service.Hostname() + "; " + bmcclient.FixCertificateName
 	case !s.For("abi", "ipi"):
 		return "this kind has no field for the CA; give it to Ironic as the comment in the output says"
 	default:

@@ -9,15 +9,15 @@ import (
 	"slices"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // targetBMC sends one VM's Redfish requests, each once.
 type targetBMC struct {
 	*target
-	client *bmc.Client
+	client *bmcclient.Client
 }
 
 func (t *target) connect() targetBMC { return targetBMC{target: t, client: t.access.Client()} }
@@ -96,7 +96,7 @@ func (b targetBMC) readForChange(ctx context.Context) (system computerSystem, er
 
 // explainConnection names the flag that can fix a failure to connect.
 func explainConnection(err error) error {
-	if errors.As(err, new(*net.OpError)) && !bmc.IsHandshakeRefused(err) {
+	if errors.As(err, new(*net.OpError)) && !bmcclient.IsHandshakeRefused(err) {
 		return fmt.Errorf("%w (see --bmc-url)", err)
 	}
 	return err

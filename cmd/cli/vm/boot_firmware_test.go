@@ -11,7 +11,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
@@ -41,7 +41,7 @@ func TestBootWarnsFirstIfEFIBootEntriesWouldBeLost(t *testing.T) {
 }
 
 func TestBootClaimsNothingThatTheLogHasNotShown(t *testing.T) {
-	firmwareTimeout = testwait.Timeout // so the test cannot be parallel
+	firmwareTimeout = poll.Timeout // so the test cannot be parallel
 	t.Cleanup(func() { firmwareTimeout = 0 })
 	const unconfirmed = "started, but the boot from the ISO could not be confirmed"
 	require.Regexp(t, unconfirmed+".*\n$", newTestEnvOn(t, "", passThrough, noLogs).boot(t, "vm/prod-0"))

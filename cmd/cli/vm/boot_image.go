@@ -12,9 +12,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/upload"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // image is the value of --iso.
@@ -59,8 +59,8 @@ func (f *imageFlags) validate(factory cmdutil.Factory, cmd *cobra.Command) error
 	switch {
 	case f.iso == "":
 		return errors.New("--iso is required")
-	case f.isURL() && bootimage.LacksBrackets(f.iso):
-		return fmt.Errorf("--iso: %s", bootimage.BracketsHint)
+	case f.isURL() && oem.LacksBrackets(f.iso):
+		return fmt.Errorf("--iso: %s", oem.BracketsHint)
 	case f.isURL() && !cmdutil.IsHTTPURL(f.iso):
 		return errors.New("--iso must be the path of a file, or an http or https URL without credentials; for a login, use --iso-username")
 	case !f.isURL() && f.source != sourceFlags{}:
@@ -86,7 +86,7 @@ func (f *imageFlags) open(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if err != nil {
 		return nil, cmdutil.UsageError(fmt.Errorf("--iso: %w", err))
 	}
-	i := &image{uri: bootimage.UploadImage(text.Printable(file.Name())), file: file, uploadID: rand.Text()}
+	i := &image{uri: oem.UploadImage(text.Printable(file.Name())), file: file, uploadID: rand.Text()}
 	if i.client, err = f.newUploadClient(ctx, c); err != nil {
 		i.close()
 		return nil, err

@@ -15,9 +15,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func writeFile(t *testing.T, content []byte) string {
@@ -65,7 +65,7 @@ func TestFileAndURLGetTheSameRefusal(t *testing.T) {
 }
 
 func TestBootFailsIfTheFirmwarePassesOverTheImageAndCanBeRepeated(t *testing.T) {
-	firmwareTimeout = testwait.Timeout // so only the subtests can be parallel
+	firmwareTimeout = poll.Timeout // so only the subtests can be parallel
 	t.Cleanup(func() { firmwareTimeout = 0 })
 	for name, release := range map[string]string{"with rebootPolicy": "", "without": "1.7"} {
 		t.Run(name, func(t *testing.T) {

@@ -7,9 +7,8 @@ import (
 	"net/http"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
@@ -48,7 +47,7 @@ func (r *bootRequest) accept(accepted consent) {
 }
 
 // bootPath is not the advertised target, whose ID may be a bare name.
-func (b targetBMC) bootPath() string { return b.systemPath() + "/Actions/Oem/" + bootimage.Action }
+func (b targetBMC) bootPath() string { return b.systemPath() + "/Actions/Oem/" + oem.BootImage }
 
 func (b targetBMC) postBoot(ctx context.Context, r bootRequest) (task actionResult, err error) {
 	err = b.client.Send(ctx, http.MethodPost, b.bootPath(), r, &task)
@@ -63,14 +62,14 @@ func (b targetBMC) dryRunBoot(ctx context.Context, r bootRequest) (unchecked str
 	if err != nil {
 		return "", withFlags(err)
 	}
-	checked := header.Get(bootimage.CheckedHeader)
-	if checked == "true" || bootimage.IsUpload(r.Image) { // newBootRequest has checked a file
+	checked := header.Get(oem.ImageCheckedHeader)
+	if checked == "true" || oem.IsUpload(r.Image) { // newBootRequest has checked a file
 		return "", nil
 	}
 	if warnings := response.Error.Messages; checked == "false" && len(warnings) > 0 {
 		return warnings[len(warnings)-1].Message, nil // one about quorum may come before it
 	}
-	return bootimage.Unchecked(errors.New("the server's response lacks the header " + bootimage.CheckedHeader)), nil
+	return oem.UncheckedImage(errors.New("the server's response lacks the header " + oem.ImageCheckedHeader)), nil
 }
 
 // startTask returns the path of the task's monitor.
@@ -161,9 +160,9 @@ func describeTask(task actionResult) string {
 // leaveTask ends a wait that has failed. It cancels the task on Ctrl-C, and if the task would wait for a file in vain.
 func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure error) error {
 	switch {
-	case bmc.HasStatus(failure, http.StatusConflict): // the task has failed, and the server has undone it
+	case bmcclient.HasStatus(failure, http.StatusConflict): // the task has failed, and the server has undone it
 		return failure
-	case bmc.HasStatus(failure, http.StatusNotFound):
+	case bmcclient.HasStatus(failure, http.StatusNotFound):
 		return fmt.Errorf("another request has replaced this one, or the VM is gone: %w", failure)
 	case errors.Is(ctx.Err(), context.Canceled), b.uploads != nil && !b.uploads.isComplete(b.Name):
 		return fmt.Errorf("%w; %s", failure, b.cancelTask(ctx, monitor))
@@ -183,7 +182,7 @@ func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
 	switch {
 	case err == nil:
 		return "the boot was cancelled"
-	case bmc.HasStatus(err, http.StatusConflict):
+	case bmcclient.HasStatus(err, http.StatusConflict):
 		return "it is too late to cancel the boot: " + err.Error()
 	default:
 		b.mayContinue = true

@@ -13,7 +13,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -110,7 +109,7 @@ func TestTimeoutEndsOnlyTheWait(t *testing.T) {
 	require.Regexp(t, `prod-0 +Off,BootPending +- `, s.run(t, "list -n default"))
 	close(s.slow)
 	s.waitForCDBoot(t, 0)
-	poll.Until(t, func() bool { return !strings.Contains(s.run(t, "list -n default"), "BootPending") }, testwait.Timeout, pollInterval)
+	poll.Until(t, func() bool { return !strings.Contains(s.run(t, "list -n default"), "BootPending") }, poll.Timeout, pollInterval)
 }
 
 func TestReplaceChecksTheImageAndTheServerFirst(t *testing.T) {
@@ -183,7 +182,7 @@ func TestALostResponseDoesNotRepeatAnInstallerThatHasPoweredOff(t *testing.T) {
 	go func() { out <- s.boot(t, "vm/prod-0") }()
 	s.waitForCDBoot(t, 0)
 	<-accepted
-	poll.Until(t, func() bool { return !s.hasOverride(t, 0) }, testwait.Timeout, pollInterval)
+	poll.Until(t, func() bool { return !s.hasOverride(t, 0) }, poll.Timeout, pollInterval)
 	require.NotContains(t, s.run(t, "power off vm/prod-0 --accept-risk InstallerNeedsImage"), "error")
 	close(lose)
 	require.Contains(t, <-out, "the ISO could boot twice")

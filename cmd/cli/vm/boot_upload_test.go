@@ -23,7 +23,6 @@ import (
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
@@ -82,7 +81,7 @@ func (s *testEnv) requireUntouched(t *testing.T) {
 		require.NoError(t, s.cluster.List(t.Context(), &volumes))
 		require.NoError(t, s.cluster.List(t.Context(), &vmis))
 		return len(volumes.Items) == len(s.VMs) && len(vmis.Items) == 0 && strings.Count(s.run(t, "power status prod"), "Off     -\n") == len(s.VMs)
-	}, testwait.Timeout, pollInterval)
+	}, poll.Timeout, pollInterval)
 	for i := range s.VMs {
 		require.False(t, s.hasOverride(t, i))
 	}
@@ -95,7 +94,7 @@ func TestAFileIsUploadedToEachVMSideBySide(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			s := newStorageEnv(t, kind)
 			var count atomic.Int64
-			allBegun, release := context.WithTimeout(t.Context(), testwait.Timeout)
+			allBegun, release := context.WithTimeout(t.Context(), poll.Timeout)
 			defer release()
 			out := s.run(t, s.bootThroughProxy(t, func(*http.Request) int {
 				if count.Add(1) == 3 {

@@ -18,7 +18,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
@@ -190,7 +189,7 @@ func (s *testEnv) awaitBoots(t *testing.T, count int) {
 			return vmi.Annotations[guest.KeyBootedFrom] != markers.CdDisk
 		})
 		return len(booted) == count
-	}, testwait.Timeout, pollInterval)
+	}, poll.Timeout, pollInterval)
 }
 
 func TestReplaceGetsTheServersVerdictOnTheImageWhateverTheOldVMRisks(t *testing.T) {

@@ -39,15 +39,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 	chart "github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -55,8 +54,8 @@ import (
 )
 
 func init() {
-	imageProbeTimeout = testwait.Timeout // a busy machine must not turn a 404 into "unknown"
-	firmwareTimeout = 0                  // most tests need not wait for the log
+	imageProbeTimeout = poll.Timeout // a busy machine must not turn a 404 into "unknown"
+	firmwareTimeout = 0              // most tests need not wait for the log
 	pollInterval = 10 * time.Millisecond
 }
 
@@ -163,7 +162,7 @@ func isWrite(r *http.Request) bool {
 }
 
 func isBoot(r *http.Request) bool {
-	return strings.HasSuffix(r.URL.Path, bootimage.Action) && isWrite(r)
+	return strings.HasSuffix(r.URL.Path, oem.BootImage) && isWrite(r)
 }
 
 func passThrough(*http.Request) int { return 0 }
@@ -198,7 +197,7 @@ func (s *testEnv) report(t *testing.T, index int, change func(*record.MemberRepo
 	var claim corev1.PersistentVolumeClaim
 	poll.Until(t, func() bool {
 		return s.cluster.Get(t.Context(), client.ObjectKey{Namespace: vm.Namespace, Name: vmpolicy.RootClaim(vm)}, &claim) == nil
-	}, testwait.Timeout, pollInterval)
+	}, poll.Timeout, pollInterval)
 	var vmi kubevirtv1.VirtualMachineInstance
 	require.NoError(t, client.IgnoreNotFound(s.cluster.Get(t.Context(), client.ObjectKeyFromObject(vm), &vmi)))
 	soon := time.Now().Add(time.Hour) // so that any VMI is the first
@@ -220,7 +219,7 @@ func (s *testEnv) awaitSystem(t *testing.T, name string, condition func(computer
 		s.service.ServeHTTP(response, request)
 		var system computerSystem
 		return json.Unmarshal(response.Body.Bytes(), &system) == nil && response.Code == http.StatusOK && condition(system)
-	}, testwait.Timeout, pollInterval)
+	}, poll.Timeout, pollInterval)
 }
 
 // markUsed reports that a member's disks may contain data.
@@ -245,7 +244,7 @@ func startService(t *testing.T, simulator *sim.Server) (http.Handler, *kubevirt.
 	authenticator.SetDirectory(directory)
 	backend, err := kubevirt.New(kubevirt.Options{
 		Config: simulator.RESTConfig(), Exposure: auth.NewExposure([]auth.Chassis{{Name: "default", Namespace: "default", Labels: map[string]string{"redfish-enabled": "true"}}}), Credentials: credentials, Logger: logger, Metrics: metrics, OnReady: func() { close(ready) },
-		Media: loopbackMedia, LookTimeout: testwait.Timeout, ShowTimeout: testwait.Timeout,
+		Media: loopbackMedia, LookTimeout: poll.Timeout, ShowTimeout: poll.Timeout,
 	})
 	require.NoError(t, err)
 	var running sync.WaitGroup
@@ -300,7 +299,7 @@ func (s *testEnv) runWith(ctx context.Context, t *testing.T, line string) string
 // runUntil presses Ctrl-C when the command prints the text.
 func (s *testEnv) runUntil(ctx context.Context, t *testing.T, line, text string) string {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(ctx, testwait.Timeout)
+	ctx, cancel := context.WithTimeout(ctx, poll.Timeout)
 	defer cancel()
 	f := cmdutil.Factory{Connect: s.connect, Ask: s.ask, Env: func(name string) (string, bool) { return s.environment[name], s.environment[name] != "" }}
 	root := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
@@ -365,7 +364,7 @@ func (s *testEnv) waitForCDBoot(t *testing.T, index int) string {
 	var vmi kubevirtv1.VirtualMachineInstance
 	poll.Until(t, func() bool {
 		return s.cluster.Get(t.Context(), client.ObjectKeyFromObject(s.VMs[index]), &vmi) == nil && vmi.Annotations[guest.KeyBootedFrom] == markers.CdDisk
-	}, testwait.Timeout, 10*time.Millisecond)
+	}, poll.Timeout, 10*time.Millisecond)
 	return string(vmi.UID)
 }
 

@@ -11,11 +11,11 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -100,7 +100,7 @@ func (t *target) checkSuccessor(ctx context.Context, i *image) (unchecked string
 	}
 	unchecked, err = b.dryRunBoot(ctx, request)
 	// A conflict is about the state of the old VM, which may well be broken. The server has then not looked at the image.
-	if bmc.HasStatus(err, http.StatusConflict) {
+	if bmcclient.HasStatus(err, http.StatusConflict) {
 		unchecked, err = checkURL(ctx, i, system.Oem.KubeVirt.NextFirmware)
 	}
 	if err != nil {
@@ -121,7 +121,7 @@ func checkURL(ctx context.Context, i *image, firmware iso.Firmware) (unchecked s
 	if errors.As(err, new(*imagesource.Unusable)) {
 		return "", localRefusal(err)
 	}
-	return bootimage.Unchecked(err), localRefusal(seen.ISO.Check(firmware))
+	return oem.UncheckedImage(err), localRefusal(seen.ISO.Check(firmware))
 }
 
 func inspectURL(ctx context.Context, i *image) (imagesource.Inspection, error) {

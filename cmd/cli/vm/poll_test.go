@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // pollMany waits for VMs that share a server, each of which is done after its duration. It returns the number of polls, and
@@ -18,7 +18,7 @@ import (
 func pollMany(t *testing.T, vms int, duration func(vm int) time.Duration) (polls int, worstDelay time.Duration) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		pool := bmc.NewPool("https://bmc.example.test", bmc.Transport{})
+		pool := bmcclient.NewPool("https://bmc.example.test", bmcclient.Transport{})
 		started := time.Now()
 		var mu sync.Mutex
 		var running sync.WaitGroup

@@ -14,8 +14,8 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // PowerReport is the output of the command power status.
@@ -101,7 +101,7 @@ func (r PowerReport) writeText(w io.Writer, format cmdutil.Format, title string)
 	header := MemberPower{Namespace: "NAMESPACE", Name: title, PowerState: "POWER", Image: "MEDIA", BMCAddress: "BMC ADDRESS"}
 	hasNamespaces := len(r.Members) > 0 && r.Members[0].Namespace != ""
 	for _, m := range append([]MemberPower{header}, r.Members...) {
-		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(bootimage.Readable(m.Image)), "-")}
+		cells := []string{m.Name, text.Printable(m.PowerState), cmp.Or(text.Printable(oem.ReadableImage(m.Image)), "-")}
 		if hasNamespaces {
 			cells = slices.Insert(cells, 0, m.Namespace)
 		}

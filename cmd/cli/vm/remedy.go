@@ -3,11 +3,11 @@ package vm
 import (
 	"errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
@@ -31,7 +31,7 @@ var remedies = map[remedy.ID]string{
 
 // withFlags makes a refusal of the server name flags instead of parameters. It returns err.
 func withFlags(err error) error {
-	refusal, ok := errors.AsType[*bmc.StatusError](err)
+	refusal, ok := errors.AsType[*bmcclient.StatusError](err)
 	if !ok {
 		return err
 	}

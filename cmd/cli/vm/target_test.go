@@ -14,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -44,7 +43,7 @@ func (s *testEnv) runUntilSuccess(t *testing.T, line string) (out string) {
 	poll.Until(t, func() bool {
 		out = s.run(t, line)
 		return !strings.Contains(out, "error")
-	}, testwait.Timeout, pollInterval)
+	}, poll.Timeout, pollInterval)
 	return out
 }
 
@@ -126,7 +125,7 @@ func (s *testEnv) recreate(t *testing.T, generation string) {
 	labels := map[string]string{"redfish-enabled": "true", "vcp-cluster": generation}
 	vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "plain", Labels: labels}, Spec: s.VMs[0].Spec}
 	_ = s.cluster.Delete(t.Context(), vm) // the first has no predecessor
-	poll.Until(t, func() bool { return s.cluster.Create(t.Context(), vm.DeepCopy()) == nil }, testwait.Timeout, pollInterval)
+	poll.Until(t, func() bool { return s.cluster.Create(t.Context(), vm.DeepCopy()) == nil }, poll.Timeout, pollInterval)
 	s.awaitSystem(t, vm.Name, func(r computerSystem) bool { return string(r.Oem.KubeVirt.ControlPlane) == generation })
 }
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/ui"
 )
 
@@ -89,7 +89,7 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 	}
 	defer d.client.CloseIdleConnections()
 	session, err := d.client.OpenSession(ctx)
-	if errors.Is(err, bmc.ErrNoPassword) {
+	if errors.Is(err, bmcclient.ErrNoPassword) {
 		return errors.New("the web UI takes no Kubernetes token; use --username")
 	} else if err != nil {
 		return err
@@ -99,7 +99,7 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 	defer func() { err = errors.Join(err, opened.endAll(ctx)) }()
 	if !f.vms.IsSet() {
 		// A user who must change the password can read nothing yet, and the page asks for a new one.
-		if err := d.tolerateReadOnly(bmcaccess.VerifyServer(ctx, d.client)); err != nil && !bmc.HasStatus(err, http.StatusForbidden) {
+		if err := d.tolerateReadOnly(bmcaccess.VerifyServer(ctx, d.client)); err != nil && !bmcclient.HasStatus(err, http.StatusForbidden) {
 			return err
 		}
 	}
@@ -112,7 +112,7 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 
 // destination is the server to which the command leads the browser.
 type destination struct {
-	client *bmc.Client
+	client *bmcclient.Client
 	// page is the one to open.
 	page string
 	// refusal, if set, answers every change. The page comes from the server, so it may not refuse by itself.

@@ -10,7 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 const (
@@ -24,14 +24,14 @@ var loginFiles embed.FS
 
 // login gives a session to the first request that has its code.
 type login struct {
-	session bmc.Session
+	session bmcclient.Session
 	page    string
 	code    string
 	expires time.Time
 	isUsed  atomic.Bool
 }
 
-func newLogin(session bmc.Session, page string) *login {
+func newLogin(session bmcclient.Session, page string) *login {
 	return &login{session: session, page: page, code: rand.Text(), expires: time.Now().Add(linkLifetime)}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 func newHandler(d *destination, login *login, opened *sessions) http.Handler {
@@ -31,14 +32,14 @@ func newHandler(d *destination, login *login, opened *sessions) http.Handler {
 	})
 }
 
-// isChange is true for a console too, as it is for [bmc.Client], but not for logging in or out.
+// isChange is true for a console too, as it is for [bmcclient.Client], but not for logging in or out.
 func isChange(r *http.Request) bool {
 	isLogin := r.URL.Path == "/login/" || isSessionRequest(r)
 	isRead := r.Method == http.MethodGet && r.Header.Get("Upgrade") == ""
 	return !isLogin && !isRead
 }
 
-func newProxy(client *bmc.Client, opened *sessions) http.Handler {
+func newProxy(client *bmcclient.Client, opened *sessions) http.Handler {
 	return &httputil.ReverseProxy{
 		Transport:      client.Transport(),
 		ErrorLog:       log.New(io.Discard, "", 0), // the page reports a failure
@@ -57,7 +58,7 @@ func newProxy(client *bmc.Client, opened *sessions) http.Handler {
 // explainFailure answers the page's requests with a Redfish error, which it shows, and a reload with text.
 func explainFailure(w http.ResponseWriter, r *http.Request, err error) {
 	message := "The server cannot be reached: " + err.Error()
-	if bmc.IsUntrusted(err) { // it was trusted at the login
+	if bmcclient.IsUntrusted(err) { // it was trusted at the login
 		message = "The server's certificate has changed or expired (" + err.Error() + "). Run " + cmdutil.Program +
 			" ui again. If you use --ca-file, give it the new certificate's CA."
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 func TestProxyExplainsWhyItCannotReachTheServer(t *testing.T) {
@@ -21,7 +22,7 @@ func TestProxyExplainsWhyItCannotReachTheServer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			get := func(path string) []byte {
 				response := httptest.NewRecorder()
-				newProxy(bmc.NewClient(bmc.Service(tc.url), "", bmc.Transport{}), new(sessions)).ServeHTTP(response, httptest.NewRequest(http.MethodGet, path, nil))
+				newProxy(bmcclient.NewClient(bmc.Service(tc.url), "", bmcclient.Transport{}), new(sessions)).ServeHTTP(response, httptest.NewRequest(http.MethodGet, path, nil))
 				require.Equal(t, http.StatusBadGateway, response.Code)
 				return response.Body.Bytes()
 			}

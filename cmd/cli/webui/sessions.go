@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // sessionTimeout limits a login through the proxy, and the logout at the end.
@@ -18,17 +18,17 @@ const sessionTimeout = 30 * time.Second
 
 // sessions are the open ones that the command has started, or that a browser has started through the proxy.
 type sessions struct {
-	client *bmc.Client
+	client *bmcclient.Client
 
 	mu   sync.Mutex
-	open []bmc.Session
+	open []bmcclient.Session
 
 	// logins is read-locked during each login, so that endAll waits for its result.
 	logins   sync.RWMutex
 	hasEnded bool
 }
 
-func (s *sessions) add(session bmc.Session) {
+func (s *sessions) add(session bmcclient.Session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.open = append(s.open, session)
@@ -37,11 +37,11 @@ func (s *sessions) add(session bmc.Session) {
 func (s *sessions) remove(path string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open = slices.DeleteFunc(s.open, func(session bmc.Session) bool { return session.Path == path })
+	s.open = slices.DeleteFunc(s.open, func(session bmcclient.Session) bool { return session.Path == path })
 }
 
 func isSessionRequest(r *http.Request) bool {
-	return strings.HasPrefix(path.Clean(r.URL.Path), bmc.SessionsPath)
+	return strings.HasPrefix(path.Clean(r.URL.Path), bmcclient.SessionsPath)
 }
 
 // finishLogins keeps Ctrl-C from cancelling a login, which the server might complete without telling anyone the token.
@@ -65,8 +65,8 @@ func (s *sessions) finishLogins(next http.Handler) http.Handler {
 
 // observe records a login or a logout before the browser learns of it.
 func (s *sessions) observe(response *http.Response) error {
-	if token := response.Header.Get(bmc.TokenHeader); token != "" {
-		s.add(bmc.Session{Path: response.Header.Get("Location"), Token: token})
+	if token := response.Header.Get(bmcclient.TokenHeader); token != "" {
+		s.add(bmcclient.Session{Path: response.Header.Get("Location"), Token: token})
 	}
 	if response.Request.Method == http.MethodDelete && response.StatusCode == http.StatusNoContent {
 		s.remove(response.Request.URL.Path)

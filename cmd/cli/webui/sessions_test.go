@@ -11,12 +11,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 func sessionsOf(t *testing.T, handler http.HandlerFunc) *sessions {
 	server := httptest.NewServer(handler)
 	t.Cleanup(server.Close)
-	return &sessions{client: bmc.NewClient(bmc.Service(server.URL), "Basic secret", bmc.Transport{})}
+	return &sessions{client: bmcclient.NewClient(bmc.Service(server.URL), "Basic secret", bmcclient.Transport{})}
 }
 
 func TestOnlyTheServerCanSayThatASessionHasEnded(t *testing.T) {
@@ -38,8 +39,8 @@ func TestOnlyTheServerCanSayThatASessionHasEnded(t *testing.T) {
 				w.WriteHeader(test.status)
 				_, _ = io.WriteString(w, test.body)
 			})
-			opened.add(bmc.Session{Path: bmc.SessionsPath + "/a", Token: "secret"})
-			opened.add(bmc.Session{Path: bmc.SessionsPath + "/b", Token: "secret"})
+			opened.add(bmcclient.Session{Path: bmcclient.SessionsPath + "/a", Token: "secret"})
+			opened.add(bmcclient.Session{Path: bmcclient.SessionsPath + "/b", Token: "secret"})
 			err := opened.endAll(t.Context())
 			if test.hasEnded {
 				require.NoError(t, err)
@@ -55,19 +56,19 @@ func TestALoginInProgressIsEndedToo(t *testing.T) {
 	arrived, release, deleted := make(chan struct{}), make(chan struct{}), make(chan string, 1)
 	opened := sessionsOf(t, func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodDelete {
-			deleted <- r.Header.Get(bmc.TokenHeader)
+			deleted <- r.Header.Get(bmcclient.TokenHeader)
 			return
 		}
 		close(arrived)
 		<-release
-		w.Header().Set(bmc.TokenHeader, "late")
-		w.Header().Set("Location", bmc.SessionsPath+"/a")
+		w.Header().Set(bmcclient.TokenHeader, "late")
+		w.Header().Set("Location", bmcclient.SessionsPath+"/a")
 	})
 	ctx, interrupt := context.WithCancel(t.Context())
 	logIn := func() int {
 		response := httptest.NewRecorder()
-		request := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://localhost"+bmc.SessionsPath, nil)
-		newHandler(&destination{client: opened.client}, newLogin(bmc.Session{}, ""), opened).ServeHTTP(response, request)
+		request := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://localhost"+bmcclient.SessionsPath, nil)
+		newHandler(&destination{client: opened.client}, newLogin(bmcclient.Session{}, ""), opened).ServeHTTP(response, request)
 		return response.Code
 	}
 	var running sync.WaitGroup

@@ -13,6 +13,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // ErrNotExposed means that the server does not show a VM to the login.
@@ -35,15 +36,15 @@ type Access struct {
 
 // Client returns a client on the connection that the finder's VMs share. It sends a change only after [Access.Verify],
 // each time, because a VM can be recreated while a command waits or retries.
-func (a *Access) Client() *bmc.Client {
+func (a *Access) Client() *bmcclient.Client {
 	c := a.route.pool.Client(a.Login.Authorization)
 	c.BeforeChange = a.Verify
 	return c
 }
 
 // NewClient is [Access.Client] with connections of its own, as streams and WebSockets need.
-func (a *Access) NewClient() *bmc.Client {
-	c := bmc.NewClient(a.Address.Service, a.Login.Authorization, a.route.transport)
+func (a *Access) NewClient() *bmcclient.Client {
+	c := bmcclient.NewClient(a.Address.Service, a.Login.Authorization, a.route.transport)
 	c.BeforeChange = a.Verify
 	return c
 }
@@ -67,7 +68,7 @@ func Each(all []*Access, work func(i int, a *Access) error) error {
 
 // ReadSystem decodes the VM's ComputerSystem, or returns [ErrOtherVM]. If the VM is not exposed, the error says how to
 // change that.
-func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into System) error {
+func (a *Access) ReadSystem(ctx context.Context, c *bmcclient.Client, into System) error {
 	if err := c.Get(ctx, a.Address.Path(), into); err != nil {
 		return a.explain(err)
 	}
@@ -75,13 +76,13 @@ func (a *Access) ReadSystem(ctx context.Context, c *bmc.Client, into System) err
 }
 
 func (a *Access) explain(err error) error {
-	refusal, ok := errors.AsType[*bmc.StatusError](err)
+	refusal, ok := errors.AsType[*bmcclient.StatusError](err)
 	if isHidden := ok && refusal.Status == http.StatusNotFound && refusal.MessageKey != ""; isHidden {
 		return a.notExposed()
 	}
 	a.outcomes.hasFailure.Store(true)
 	usesPlainVMsSecret := a.Login.origin == own && a.target.Plane == nil
-	if usesPlainVMsSecret && bmc.HasStatus(err, http.StatusUnauthorized) {
+	if usesPlainVMsSecret && bmcclient.HasStatus(err, http.StatusUnauthorized) {
 		return fmt.Errorf("%w (a VM's own Secret works only if the server may read it and exposes the VM; %s)", err, a.exposureHint())
 	}
 	return err

@@ -15,6 +15,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/prefetch"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/trace"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 // Options holds what the user has given. Everything else is found.
@@ -24,7 +25,7 @@ type Options struct {
 	// Namespace is that of the installation.
 	Namespace string
 	// Transport must have TLS settings. Their RootCAs or InsecureSkipVerify replace the installation's certificate.
-	Transport bmc.Transport
+	Transport bmcclient.Transport
 	Login     Login
 	// PreferSharedLogin reads a VM's own Secret only if there is no login for all VMs.
 	PreferSharedLogin bool
@@ -131,16 +132,16 @@ func (f *Finder) MayBeOtherCluster() bool {
 }
 
 // Connect returns a client for the server as a whole, with connections of its own.
-func (f *Finder) Connect(ctx context.Context) (*bmc.Client, error) {
+func (f *Finder) Connect(ctx context.Context) (*bmcclient.Client, error) {
 	r, login, err := f.findForAll(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return bmc.NewClient(r.service, login.Authorization, r.transport), nil
+	return bmcclient.NewClient(r.service, login.Authorization, r.transport), nil
 }
 
 // sharedClient is [Finder.Connect] on the connection that the accesses share.
-func (f *Finder) sharedClient(ctx context.Context) (*bmc.Client, error) {
+func (f *Finder) sharedClient(ctx context.Context) (*bmcclient.Client, error) {
 	r, login, err := f.findForAll(ctx)
 	if err != nil {
 		return nil, err

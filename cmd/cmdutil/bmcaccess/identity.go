@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -64,7 +65,7 @@ func (a *Access) compare(system *Evidence) error {
 
 // ReadForChange is [Access.ReadSystem] for a system that a change is decided on. It returns [ErrReadOnly] unless that is
 // known to be the selected VM, and has its risks.
-func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into System) error {
+func (a *Access) ReadForChange(ctx context.Context, c *bmcclient.Client, into System) error {
 	if err := a.ReadSystem(ctx, c, into); err != nil {
 		return err
 	}
@@ -72,18 +73,18 @@ func (a *Access) ReadForChange(ctx context.Context, c *bmc.Client, into System) 
 }
 
 // Verify fails if [Access.ReadForChange] does. The client of [Access.Client] calls it before each change.
-func (a *Access) Verify(ctx context.Context, c *bmc.Client) error {
+func (a *Access) Verify(ctx context.Context, c *bmcclient.Client) error {
 	return a.ReadForChange(ctx, c, &Evidence{})
 }
 
 // VerifyAddress is [Access.Verify] for an address that other clients will use. c is a client of that address.
-func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmc.Client) error {
+func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmcclient.Client) error {
 	a := Access{Address: address, target: t, outcomes: new(outcomes)}
 	return a.Verify(ctx, c)
 }
 
 // VerifyServer is [Access.Verify] when no VM is selected. It judges the server by its first system, if it shows any.
-func VerifyServer(ctx context.Context, c *bmc.Client) error {
+func VerifyServer(ctx context.Context, c *bmcclient.Client) error {
 	var page struct{ Members []Evidence }
 	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", 1, url.Values{"$top": {"1"}}, &page); err != nil {
 		return err

@@ -19,6 +19,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // The chart's administrator. The path is the same for a generated password and for admin.existingSecret.
@@ -42,7 +44,7 @@ func (l Login) IsShared() bool { return l.origin != own }
 
 // IsSharedAndRejected reports whether a request has failed for a reason that applies to every VM with this login.
 func (l Login) IsSharedAndRejected(err error) bool {
-	return bmc.HasStatus(err, http.StatusUnauthorized) && l.IsShared()
+	return bmcclient.HasStatus(err, http.StatusUnauthorized) && l.IsShared()
 }
 
 // origin decides where a login may be sent.
@@ -97,7 +99,7 @@ func (f *Finder) hasNoServer(err error) bool {
 // ownSecret returns the name of the VM's BMC Secret, and the rule that this must meet.
 func (t Target) ownSecret() (name string, rule func(*corev1.Secret) (bmc.Login, error), err error) {
 	if name := t.Status().BMCSecretName; name != "" {
-		return name, bmc.MemberLogin, nil
+		return name, vmpolicy.MemberLogin, nil
 	}
 	named := record.LoginOf(t.VM.Namespace, t.VM.Name, t.VM.Annotations)
 	if err := named.Check(); err != nil {
@@ -106,7 +108,7 @@ func (t Target) ownSecret() (name string, rule func(*corev1.Secret) (bmc.Login, 
 	if named.Secret == "" {
 		return "", nil, errors.New("the VM has no BMC Secret")
 	}
-	return named.Secret, bmc.VMLogin, nil
+	return named.Secret, vmpolicy.VMLogin, nil
 }
 
 func (f *Finder) ownLogin(ctx context.Context, t Target) (Login, error) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 const (
@@ -22,17 +23,17 @@ const (
 // route is one way to the server.
 type route struct {
 	service   bmc.Service
-	transport bmc.Transport
+	transport bmcclient.Transport
 	forwarded bool
 	// published is the URL for other clients, if that may differ.
 	published bmc.Service
 	// pool is nil until the route is probed or chosen. The transport must not change after that.
-	pool *bmc.Pool
+	pool *bmcclient.Pool
 }
 
 func (r *route) open() {
 	if r.pool == nil {
-		r.pool = bmc.NewPool(r.service, r.transport)
+		r.pool = bmcclient.NewPool(r.service, r.transport)
 	}
 }
 
@@ -98,7 +99,7 @@ func (f *Finder) provenRoute(ctx context.Context) (route, error) {
 		}
 	}
 	if f.Service.UsesTLS() && f.server.certificate != nil {
-		if r := f.pinned(f.Service); !bmc.IsUntrusted(r.probe(ctx)) {
+		if r := f.pinned(f.Service); !bmcclient.IsUntrusted(r.probe(ctx)) {
 			return r, nil
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
 type jsonObject = map[string]any
@@ -64,7 +65,7 @@ func (s *laggingServer) accesses(t *testing.T) (all []*Access) {
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
 	finder := NewFinder(nil, kubeconfig.Cluster{}, Options{
-		Service: bmc.Service(server.URL), Login: Login{Authorization: "Basic shared"}, Transport: bmc.Transport{TLS: &tls.Config{}}, Report: func(string) {},
+		Service: bmc.Service(server.URL), Login: Login{Authorization: "Basic shared"}, Transport: bmcclient.Transport{TLS: &tls.Config{}}, Report: func(string) {},
 	})
 	t.Cleanup(finder.Close)
 	for _, vm := range s.vms {
@@ -111,7 +112,7 @@ func TestListSendsARejectedLoginOnce(t *testing.T) {
 	s := newLaggingServer()
 	s.listStatus = http.StatusUnauthorized
 	_, err := ListSummaries(t.Context(), s.accesses(t))
-	require.True(t, bmc.HasStatus(err, http.StatusUnauthorized), err)
+	require.True(t, bmcclient.HasStatus(err, http.StatusUnauthorized), err)
 	require.EqualValues(t, 1, s.requests.Load())
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -86,7 +87,7 @@ func (f *Finder) getSystems(ctx context.Context, namespace string, names []strin
 	}
 	systems := make([]system, len(names))
 	get := func(i int, name string) error {
-		if err := c.Get(ctx, bmc.AddressOf(c.Service(), namespace, name).Path(), &systems[i]); err != nil && !bmc.HasStatus(err, http.StatusNotFound) {
+		if err := c.Get(ctx, bmc.AddressOf(c.Service(), namespace, name).Path(), &systems[i]); err != nil && !bmcclient.HasStatus(err, http.StatusNotFound) {
 			return err
 		}
 		if vm := systems[i].Oem.KubeVirt; vm.Namespace != namespace || vm.Name != name {

@@ -15,7 +15,7 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func newTerminal(output string) *Terminal {
@@ -37,7 +37,7 @@ func dial(t *testing.T, serve http.HandlerFunc) client {
 	require.NoError(t, err)
 	require.NoError(t, resp.Body.Close())
 	t.Cleanup(func() { _ = conn.Close() })
-	require.NoError(t, conn.SetReadDeadline(time.Now().Add(testwait.Timeout)))
+	require.NoError(t, conn.SetReadDeadline(time.Now().Add(poll.Timeout)))
 	return client{&stream{conn: conn}, t}
 }
 

@@ -11,7 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -89,7 +89,7 @@ func IsFailedPrecondition(err error) bool {
 
 // IsQuotaExceeded reports whether a ResourceQuota has refused an object. err may be nil.
 func IsQuotaExceeded(err error) bool {
-	return err != nil && quota.IsExceeded(err.Error())
+	return err != nil && kube.IsQuotaExceeded(err.Error())
 }
 
 // statusOf returns 0 and "" unless err is a response of the API server.

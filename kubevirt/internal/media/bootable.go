@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // BootCheck keeps the check of an image for the attempts of one request, which has no time to ask a distant server again
@@ -21,11 +21,11 @@ type BootCheck struct {
 }
 
 // Warning says why the check is incomplete, or is "".
-func (c *BootCheck) Warning() string { return bootimage.Unchecked(c.result.doubt) }
+func (c *BootCheck) Warning() string { return oem.UncheckedImage(c.result.doubt) }
 
 // CheckBootable returns an error if the VM is certain not to boot the image. An upload is left to its client.
 func (r *Reconciler) CheckBootable(ctx context.Context, m *model.Machine, request *BootRequest) error {
-	if bootimage.IsUpload(request.Medium.Image) {
+	if oem.IsUpload(request.Medium.Image) {
 		return nil
 	}
 	_, err := r.stagedInsertion(m, request).checkBootable(ctx, m.NextFirmware())
@@ -34,7 +34,7 @@ func (r *Reconciler) CheckBootable(ctx context.Context, m *model.Machine, reques
 
 // BootRequest is the part of a KubeVirt.BootImage that concerns the image.
 type BootRequest struct {
-	bootimage.Options
+	oem.BootImageOptions
 	Medium redfish.Medium
 	Check  BootCheck
 }

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -141,7 +141,7 @@ func (r *Reconciler) deletePVC(ctx context.Context, v *model.Volume) error {
 		}
 	}
 	err := r.Kube.CoreV1().PersistentVolumeClaims(v.Namespace).Delete(ctx, v.Name, metav1.DeleteOptions{Preconditions: metav1.NewUIDPreconditions(v.UID)})
-	if !harvester.IsLeftToGarbageCollector(err) {
+	if !kube.IsLeftToGarbageCollector(err) {
 		return r.observe(kubeapi.DeletePVCs, v, err)
 	}
 	r.Permissions.RecordAllowed(kubeapi.DeletePVCs, v.Namespace)

@@ -11,7 +11,7 @@ import (
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -112,7 +112,7 @@ func (in *insertion) checkStorageClass(name string, listClasses classLister) err
 		return err // without the permission, nothing is known
 	}
 	switch {
-	case name == "" && storageclass.Default(classes.Items) == nil:
+	case name == "" && kube.DefaultStorageClass(classes.Items) == nil:
 		return setupError("The cluster has no default StorageClass for the image's volume. Set datavolume.storage_class.")
 	case name != "" && !slices.ContainsFunc(classes.Items, func(c storagev1.StorageClass) bool { return c.Name == name }):
 		return setupError("StorageClass " + name + " for the image's volume does not exist. Check datavolume.storage_class.")

@@ -15,11 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/iso"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 var loopbackSources = Options{Sources: imagesource.Options{Policy: imagesource.Policy{Loopback: true}}}
@@ -51,7 +51,7 @@ func newProbeFixture(t *testing.T) *probeFixture {
 	}))
 	t.Cleanup(server.Close)
 	f.Reconciler, f.image = newTestReconciler(t, server.URL, nil), server.URL+"/a.iso"
-	f.ProbeTimeout = testwait.Timeout
+	f.ProbeTimeout = poll.Timeout
 	f.SetOptions(loopbackSources)
 	return f
 }

@@ -9,12 +9,12 @@ import (
 	"k8s.io/utils/ptr"
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // StagedImage is an image for a [model.BootAction] that has passed the checks of an insertion.
@@ -27,8 +27,8 @@ func (r *Reconciler) CheckStaged(ctx context.Context, m *model.Machine, request 
 	if err := r.CheckCanImport(m.Namespace); err != nil {
 		return StagedImage{}, err
 	}
-	if bootimage.IsUpload(in.Image) {
-		return StagedImage{in}, in.prepareUpload(ctx, request.Options)
+	if oem.IsUpload(in.Image) {
+		return StagedImage{in}, in.prepareUpload(ctx, request.BootImageOptions)
 	}
 	if reason := in.m.AttachBlocker(); reason != "" {
 		return StagedImage{}, plan.Conflict(reason)
@@ -47,7 +47,7 @@ func (r *Reconciler) stagedInsertion(m *model.Machine, request *BootRequest) *in
 }
 
 // prepareUpload is prepare for an image that has no source to probe.
-func (in *insertion) prepareUpload(ctx context.Context, options bootimage.Options) error {
+func (in *insertion) prepareUpload(ctx context.Context, options oem.BootImageOptions) error {
 	if in.settings.isTooLarge(options.UploadSize) {
 		return plan.Invalid(tooLargeReason)
 	}
@@ -84,7 +84,7 @@ func bindBesideGuest(m *model.Machine, desired *cdiv1beta1.DataVolume, listClass
 	if err != nil {
 		return err
 	}
-	name := ptr.Deref(cmp.Or(desired.Spec.Storage.StorageClassName, storageclass.Default(classes.Items)), "")
+	name := ptr.Deref(cmp.Or(desired.Spec.Storage.StorageClassName, kube.DefaultStorageClass(classes.Items)), "")
 	i := slices.IndexFunc(classes.Items, func(c storagev1.StorageClass) bool { return c.Name == name })
 	switch {
 	case i < 0: // the annotation does no harm to a class that binds at once

@@ -12,7 +12,7 @@ import (
 	cdiv1beta1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/storageclass"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
@@ -51,7 +51,7 @@ func (r *Reconciler) chooseModes(ctx context.Context, m *model.Machine, storage 
 	if err := r.keepMigratable(ctx, m, storage, classes.Items); err != nil || storage.AccessModes != nil {
 		return err
 	}
-	class := cmp.Or(storage.StorageClassName, storageclass.Default(classes.Items))
+	class := cmp.Or(storage.StorageClassName, kube.DefaultStorageClass(classes.Items))
 	profile, err := r.storageProfile(ctx, class)
 	if err != nil || profile.Name == "" {
 		return err
@@ -74,7 +74,7 @@ func (r *Reconciler) keepMigratable(ctx context.Context, m *model.Machine, stora
 	if diskClass == "" {
 		return nil
 	}
-	candidates := []*string{cmp.Or(storage.StorageClassName, storageclass.Default(classes))}
+	candidates := []*string{cmp.Or(storage.StorageClassName, kube.DefaultStorageClass(classes))}
 	if storage.StorageClassName == nil && !hasBackingImage(classes, diskClass) {
 		candidates = append(candidates, &diskClass)
 	}
@@ -138,7 +138,7 @@ func (r *Reconciler) applyProfile(ctx context.Context, storage *cdiv1beta1.Stora
 		if err := r.GetOptional(ctx, storageClassesPath, &classes); err != nil {
 			return err
 		}
-		storage.StorageClassName = storageclass.Default(classes.Items)
+		storage.StorageClassName = kube.DefaultStorageClass(classes.Items)
 	}
 	profile, err := r.storageProfile(ctx, storage.StorageClassName)
 	applyModes(storage, profile.Status.ClaimPropertySets)

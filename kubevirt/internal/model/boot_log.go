@@ -1,8 +1,6 @@
 package model
 
-import (
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
-)
+import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 
 // The service follows the serial console log of every one-time boot, and records what the firmware starts. Without
 // rebootPolicy, a VMI keeps its boot order across the guest's reboots, so the service also replaces the VMI when the

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootimage"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // Medium is the value of the annotations [markers.MediaCd] and [markers.MediaUSB]: the desired content of a virtual
@@ -140,7 +140,7 @@ func (m *Medium) IsNewerFormat() bool {
 }
 
 // IsUpload reports whether a client sends the image to its volume. Such an image cannot be imported again.
-func (m *Medium) IsUpload() bool { return bootimage.IsUpload(m.Image) }
+func (m *Medium) IsUpload() bool { return oem.IsUpload(m.Image) }
 
 // VerifySetting returns Verify, or nil for a nil medium.
 func (m *Medium) VerifySetting() *bool {

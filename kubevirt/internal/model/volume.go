@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quota"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -116,7 +116,7 @@ func (v *Volume) quotaError() *Condition {
 		return nil
 	}
 	for _, c := range []*Condition{v.Bound, v.Running} {
-		if c != nil && (c.Reason == ReasonQuotaExceeded || quota.IsExceeded(c.Message)) {
+		if c != nil && (c.Reason == ReasonQuotaExceeded || kube.IsQuotaExceeded(c.Message)) {
 			return c
 		}
 	}

@@ -3,7 +3,7 @@ package model
 import (
 	"strings"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/quantity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 )
 
 // wireQuantity is the value of a Kubernetes quantity, rounded up. It is 0 if the quantity is absent or invalid, because
@@ -18,7 +18,7 @@ func (w *wireQuantity) UnmarshalJSON(text []byte) error {
 
 // quantityValue rounds up, and returns 0 for invalid text.
 func quantityValue(text string) int64 {
-	parsed, err := quantity.Parse(text)
+	parsed, err := kube.ParseQuantity(text)
 	if err != nil {
 		return 0
 	}

@@ -3,7 +3,7 @@ package plan
 import (
 	"time"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/harvester"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -104,7 +104,7 @@ func removeHold(m *model.Machine, strategy model.RunStrategy) (patch Patch) {
 	}
 	patch.SetAnnotation(m, record.HoldAnnotation, "")
 	if strategy == model.Halted && m.VM.HarvesterManual {
-		patch.Spec = annotationOps(harvester.RunStrategyAnnotation, string(model.Manual), string(model.Always))
+		patch.Spec = annotationOps(kube.HarvesterRunStrategyAnnotation, string(model.Manual), string(model.Always))
 	}
 	return patch
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -31,7 +30,7 @@ const (
 // Watcher follows serial console logs. Every replica has one, so that none has to take over.
 type Watcher struct {
 	*apply.Client
-	Recorder *recorder.Recorder
+	Recorder *apply.Recorder
 	// ResetInput returns what a restart of the VM is planned with.
 	ResetInput func(context.Context, *model.Machine) plan.ResetInput
 }

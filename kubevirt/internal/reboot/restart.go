@@ -12,7 +12,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -151,7 +150,7 @@ func (f *follower) forceRestart(ctx context.Context) error {
 
 func (f *follower) reportRestart(m *model.Machine) {
 	f.Logger.Info("restarted the VM after its installer's reboot", "system", m.EnhancedID(), "namespace", m.Namespace)
-	f.Recorder.Record(recorder.Event{
+	f.Recorder.Record(apply.Event{
 		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishInstallerRebooted",
 		Message: "Restarted the VM to end its one-time boot override, because the guest's reboot started the installer again.",
 	})

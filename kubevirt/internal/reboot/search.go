@@ -8,7 +8,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/bootlog"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/recorder"
 )
 
 // searchSettleTime lets OVMF announce its next entry, or that it has found nothing. It is well within maxRestartDelay.
@@ -43,7 +42,7 @@ func (f *follower) ejectAndRestart(ctx context.Context, m *model.Machine, boot b
 		return err
 	}
 	f.Logger.Warn("ejected an ISO that the firmware was about to start unasked", "system", m.EnhancedID(), "namespace", m.Namespace)
-	f.Recorder.Record(recorder.Event{
+	f.Recorder.Record(apply.Event{
 		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishImageEjected", IsWarning: true,
 		Message: "Ejected the ISO and restarted the VM, because no boot device worked, and UEFI then starts any ISO that it finds. " +
 			"To boot that ISO, insert it again and set a boot override for the CD.",

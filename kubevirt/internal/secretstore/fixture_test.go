@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
@@ -78,5 +77,5 @@ func (r sessionReplica) open(t *testing.T, name auth.UserName) auth.Session {
 // eventually waits for a change to reach a replica.
 func eventually(t *testing.T, done func() bool) {
 	t.Helper()
-	poll.Until(t, done, testwait.Timeout, 2*time.Millisecond)
+	poll.Until(t, done, poll.Timeout, 2*time.Millisecond)
 }

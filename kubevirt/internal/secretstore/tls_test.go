@@ -13,9 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth/tlscert"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apitest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func fakeKeyPair(name string) tlscert.Pair {
@@ -86,7 +86,7 @@ func TestKeyPairChangesAreSignalled(t *testing.T) {
 		t.Helper()
 		select {
 		case <-secretStore.Changed():
-		case <-time.After(testwait.Timeout):
+		case <-time.After(poll.Timeout):
 			require.Fail(t, "no change was signalled")
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	virtclient "kubevirt.io/client-go/kubevirt/typed/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/randompassword"
+	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
@@ -95,7 +95,7 @@ func startSide(t *testing.T, program harness.Program, setup setup) *side {
 	s.imagesURL = harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.images.Load().ServeHTTP(w, r) })).URL
 	cluster := simcluster.Start(t, sim.Options{Fleet: fleet, KubeVirt: setup.KubeVirt, Delays: &sim.Delays{}})
 	s.virt = simcluster.Virt(t, cluster).KubevirtV1()
-	password := randompassword.Generate() // needs no bcrypt
+	password := auth.GeneratePassword() // needs no bcrypt
 	config := harness.File(t, fmt.Sprintf(serverConfig, password))
 	server := program.Serve(t, []string{"LOG_LEVEL=error"}, "--config", config, "--kubeconfig", simcluster.Kubeconfig(t, cluster))
 	s.redfish = server.KeepAlive(t).At("/redfish/v1").As("admin", password)

@@ -6,12 +6,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/testwait"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 // Timeout limits a wait for something that must happen. Only a failure reaches it.
-const Timeout = testwait.Timeout
+const Timeout = poll.Timeout
 
 const (
 	minInterval = 5 * time.Millisecond

@@ -1,0 +1,2 @@
+// Package password implements the commands generate-password and hash-password.
+package password

@@ -1,0 +1,89 @@
+package quorum
+
+import (
+	"slices"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	scheduling "k8s.io/component-helpers/scheduling/corev1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+)
+
+// EvacuationTaint is the default key of KubeVirt's drain taint, which asks a node's VMIs to leave. Harvester's upgrade sets it.
+const EvacuationTaint = "kubevirt.io/drain"
+
+// drainTaintKeys are those of a cordon, of a medik8s NodeMaintenance and of an evacuation. All have the effect NoSchedule.
+var drainTaintKeys = []string{corev1.TaintNodeUnschedulable, "medik8s.io/drain", EvacuationTaint}
+
+func isDrainTaint(t corev1.Taint) bool {
+	return t.Effect == corev1.TaintEffectNoSchedule && slices.Contains(drainTaintKeys, t.Key)
+}
+
+// IsClosed reports whether a cordon, a NodeMaintenance or an evacuation keeps pods off the node, which may be nil.
+func IsClosed(node *corev1.Node) bool {
+	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
+}
+
+// HasMaintenanceTaint reports whether `kubectl uncordon` would leave the node closed.
+func HasMaintenanceTaint(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return isDrainTaint(t) && t.Key != corev1.TaintNodeUnschedulable })
+}
+
+// IsUnschedulable reports whether the node, which may be nil, has the mark that `kubectl cordon` sets.
+func IsUnschedulable(node *corev1.Node) bool { return node != nil && node.Spec.Unschedulable }
+
+func isEvacuationTaint(t corev1.Taint) bool { return isDrainTaint(t) && t.Key == EvacuationTaint }
+
+// IsEvacuating reports whether the node, which may be nil, has KubeVirt's drain taint.
+func IsEvacuating(node *corev1.Node) bool {
+	return node != nil && slices.ContainsFunc(node.Spec.Taints, isEvacuationTaint)
+}
+
+// MustEvacuate reports whether that taint asks the pod to leave. A pod that tolerates it would come back after each eviction.
+func MustEvacuate(node *corev1.Node, pod *corev1.Pod) bool {
+	return node != nil && slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		return isEvacuationTaint(t) && !scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &t, true)
+	})
+}
+
+// ReopenedNode returns a copy of the node as it will be after its drain.
+func ReopenedNode(node *corev1.Node) *corev1.Node {
+	node = node.DeepCopy()
+	node.Spec.Unschedulable = false
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isDrainTaint)
+	return node
+}
+
+// latecomerMark is a toleration that matches no taint. It tells the controller's tolerations, which end with the pod,
+// from those of a VM's template.
+var latecomerMark = corev1.Toleration{Key: markers.Prefix + "drain-deadlock", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}
+
+// LatecomerTolerations let a pod start on a closed node, and mark it for [IsLatecomer].
+func LatecomerTolerations() (all []corev1.Toleration) {
+	for _, key := range drainTaintKeys {
+		all = append(all, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
+	}
+	return append(all, latecomerMark)
+}
+
+// IsLatecomer reports whether the controller has let the pod, which may be nil, start on a closed node.
+func IsLatecomer(pod *corev1.Pod) bool {
+	return pod != nil && slices.Contains(pod.Spec.Tolerations, latecomerMark)
+}
+
+// ToleratesCordon reports whether the pod can be scheduled to a cordoned node.
+func ToleratesCordon(pod *corev1.Pod) bool {
+	cordon := corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
+	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &cordon, true)
+}
+
+// CheckTolerations finds a problem if the VM's next pod may return to the node that this one, which may be nil, is evicted
+// from. The detail completes a sentence about the member.
+func CheckTolerations(pod *corev1.Pod) problem.Problem {
+	if pod == nil || !ToleratesCordon(pod) || IsLatecomer(pod) {
+		return problem.None
+	}
+	return problem.New(problem.ToleratesCordon, "tolerates a cordon and would be rescheduled to the same node", "remove that toleration and restart it")
+}
