@@ -83,7 +83,7 @@ func collectStalled(planes []v1alpha1.VirtualizedControlPlane, out gauges) {
 	}
 }
 
-func collectPlanes(groups []*quorum.Group, hosts quorum.Hosts, requests []maintenance.Request, out gauges) {
+func collectPlanes(groups []*quorum.Group, hosts quorum.Nodes, requests []maintenance.Request, out gauges) {
 	totals := map[quorum.State]int{quorum.Healthy: 0, quorum.Held: 0, quorum.Lost: 0, quorum.NotInstalled: 0, quorum.Stopped: 0, quorum.Starting: 0, quorum.Unknown: 0}
 	for _, g := range groups {
 		current := g.State()

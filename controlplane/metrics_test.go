@@ -86,10 +86,10 @@ func TestMetricsNameEachControlPlane(t *testing.T) {
 
 func TestMetricsShowAHealthyControlPlaneThatBlocksDrains(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+	o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
 	for cordoned, want := range map[string]float64{"host-0": 1, "host-1": 0} {
 		builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...)
-		for name, node := range o.Hosts {
+		for name, node := range o.Nodes {
 			node.Spec.Unschedulable = name == cordoned
 			builder.WithObjects(node)
 		}

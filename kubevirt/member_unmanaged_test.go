@@ -29,15 +29,15 @@ type unmanagedGuest struct {
 // unmanagedMembers returns up to three members that have the reset protection Refuse, and no report.
 func unmanagedMembers(guests ...unmanagedGuest) *quorum.Objects {
 	o := fixture.ControlPlane("cp1")
-	o.Machines = o.Machines[:len(guests)]
-	o.Instances = o.Instances[:len(guests)]
+	o.VMs = o.VMs[:len(guests)]
+	o.VMIs = o.VMIs[:len(guests)]
 	for i, g := range guests {
-		vm := &o.Machines[i]
+		vm := &o.VMs[i]
 		vm.ResourceVersion = "1"
 		vm.Annotations = map[string]string{markers.ResetProtection: "Refuse"}
 		vm.Status.Created = true
 
-		vmi := &o.Instances[i]
+		vmi := &o.VMIs[i]
 		vmi.ResourceVersion = "1"
 		vmi.CreationTimestamp = metav1.NewTime(time.Now().Add(-time.Hour)) // the time to schedule it does not count
 		vmi.Spec.ReadinessProbe = nil
@@ -107,7 +107,7 @@ func TestResponsesOfAllMembersChangeWhenOneHasHadTimeToBoot(t *testing.T) {
 			require.Equal(t, 3, b.systemNamed(t, name).Describe().KubeVirt.Member.HealthyMembers, name)
 		}
 
-		next, _ := toCached[model.WireVMI, *model.VMI](t, &unmanagedMembers(unmanagedGuest{}).Instances[0])
+		next, _ := toCached[model.WireVMI, *model.VMI](t, &unmanagedMembers(unmanagedGuest{}).VMIs[0])
 		next.UID = "next"
 		b.store.SetVMI(next.Key, next)
 		require.Equal(t, 2, b.systemNamed(t, "prod-1").Describe().KubeVirt.Member.HealthyMembers, "the time begins anew with each VMI")

@@ -39,7 +39,7 @@ var quorumTestTime = fixture.Started.Add(30 * time.Minute)
 
 func (m memberObjects) setVerdict(v quorum.Verdict) {
 	v.Version = quorum.VerdictVersion
-	v.Instance = m.vmi.UID
+	v.VMIUID = m.vmi.UID
 	m.vm.Annotations[markers.TargetHealth] = v.Encode()
 }
 
@@ -82,7 +82,7 @@ func observeMembers(states ...string) (*quorum.Objects, *quorum.Group) {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
 	for i, state := range states {
-		m := memberObjects{&o.Machines[i], &o.Instances[i], &o.Plane.Status.Members[i]}
+		m := memberObjects{&o.VMs[i], &o.VMIs[i], &o.Plane.Status.Members[i]}
 		m.vm.ResourceVersion = "1"
 		m.vmi.ResourceVersion = "1"
 		m.vmi.Status.Conditions = append(m.vmi.Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Ready", Status: corev1.ConditionTrue})
@@ -92,15 +92,15 @@ func observeMembers(states ...string) (*quorum.Objects, *quorum.Group) {
 		}
 		m.vm.Status.Created = m.vmi.Name != ""
 	}
-	o.Machines = slices.DeleteFunc(o.Machines, func(vm kubevirtv1.VirtualMachine) bool { return vm.Name == "" })
-	o.Instances = slices.DeleteFunc(o.Instances, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Name == "" })
+	o.VMs = slices.DeleteFunc(o.VMs, func(vm kubevirtv1.VirtualMachine) bool { return vm.Name == "" })
+	o.VMIs = slices.DeleteFunc(o.VMIs, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Name == "" })
 	g := quorum.Observe(o, quorumTestTime)
 	for _, m := range g.Members {
 		if m.VM == nil {
 			continue
 		}
 		m.VM.Annotations[record.MemberAnnotation] = record.MemberReport{
-			VM: string(m.VM.UID), VMI: string(m.Instance), ControlPlane: g.Name, Members: []string{"prod-0", "prod-1", "prod-2"},
+			VM: string(m.VM.UID), VMI: string(m.VMIUID), ControlPlane: g.Name, Members: []string{"prod-0", "prod-1", "prod-2"},
 			Established: g.State() != quorum.NotInstalled,
 			Phase:       m.CountedPhase(),
 			Quorum:      map[quorum.State]record.TargetQuorum{quorum.Held: record.TargetQuorumHeld, quorum.Unknown: record.TargetQuorumUnknown}[g.State()],
@@ -151,11 +151,11 @@ func newReadOnlyAPI(t *testing.T, o *quorum.Objects, pods ...json.RawMessage) re
 	for i, pod := range pods {
 		api["pods"][strconv.Itoa(i)] = pod
 	}
-	for i := range o.Machines {
-		_, api["virtualmachines"][o.Machines[i].Name] = toCached[model.WireVM, *model.VM](t, &o.Machines[i])
+	for i := range o.VMs {
+		_, api["virtualmachines"][o.VMs[i].Name] = toCached[model.WireVM, *model.VM](t, &o.VMs[i])
 	}
-	for i := range o.Instances {
-		_, api["virtualmachineinstances"][o.Instances[i].Name] = toCached[model.WireVMI, *model.VMI](t, &o.Instances[i])
+	for i := range o.VMIs {
+		_, api["virtualmachineinstances"][o.VMIs[i].Name] = toCached[model.WireVMI, *model.VMI](t, &o.VMIs[i])
 	}
 	return api
 }
@@ -170,12 +170,12 @@ func newBackendOn(t *testing.T, api http.RoundTripper, cached *quorum.Objects) *
 	t.Helper()
 	b := newInMemoryBackend(t, api, modeltest.Machine(model.Halted, "ended"))
 	b.store.SetSynced("cp1", true)
-	for i := range cached.Machines {
-		vm, _ := toCached[model.WireVM, *model.VM](t, &cached.Machines[i])
+	for i := range cached.VMs {
+		vm, _ := toCached[model.WireVM, *model.VM](t, &cached.VMs[i])
 		b.store.SetVM(vm.Key, vm)
 	}
-	for i := range cached.Instances {
-		vmi, _ := toCached[model.WireVMI, *model.VMI](t, &cached.Instances[i])
+	for i := range cached.VMIs {
+		vmi, _ := toCached[model.WireVMI, *model.VMI](t, &cached.VMIs[i])
 		b.store.SetVMI(vmi.Key, vmi)
 	}
 	return b
@@ -242,7 +242,7 @@ func TestServerBelievesTheTargetClusterOnlyWhileTheMembersAreAsReported(t *testi
 	require.Equal(t, oem.QuorumHeld, published.Quorum)
 	require.True(t, refused, "it permits no reset")
 
-	objects.Instances = objects.Instances[:1]
+	objects.VMIs = objects.VMIs[:1]
 	published, _ = askServer(t, objects)
 	require.Equal(t, oem.QuorumLost, published.Quorum)
 }

@@ -29,8 +29,8 @@ func editReport(vm *kubevirtv1.VirtualMachine, edit func(*record.MemberReport)) 
 // protectedMembers is [observeMembers] with that value of spec.bmc.resetProtection, and with voters that are no members.
 func protectedMembers(protection, states string, others record.OtherVoters) *quorum.Objects {
 	o, _ := observeMembers(strings.Fields(states)...)
-	for i := range o.Machines {
-		vm := &o.Machines[i]
+	for i := range o.VMs {
+		vm := &o.VMs[i]
 		vm.Annotations[markers.ResetProtection] = protection
 		if protection == "" {
 			vm.Annotations[markers.ResetProtection] = "Warn"
@@ -108,15 +108,15 @@ func TestDefaultProtectionSeesWhatTheControllerHasNotReported(t *testing.T) {
 	} {
 		t.Run(state, func(t *testing.T) {
 			o := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
-			memberEdits[state](memberObjects{vm: &o.Machines[1], vmi: &o.Instances[1]})
-			o.Instances = slices.DeleteFunc(o.Instances, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Name == "" })
+			memberEdits[state](memberObjects{vm: &o.VMs[1], vmi: &o.VMIs[1]})
+			o.VMIs = slices.DeleteFunc(o.VMIs, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Name == "" })
 			requireRefusal(t, o, refused)
 		})
 	}
 	t.Run("booting", func(t *testing.T) {
 		o := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
-		o.Instances[1].UID = "next"
-		o.Instances[1].Status.Conditions = nil
+		o.VMIs[1].UID = "next"
+		o.VMIs[1].Status.Conditions = nil
 		requireRefusal(t, o, true)
 	})
 }
@@ -127,7 +127,7 @@ func TestOnlyAnOverrideForAnInstallerExcusesARestartingMember(t *testing.T) {
 		t.Run(string(target), func(t *testing.T) {
 			o := protectedMembers("", "healthy ended healthy", record.OtherVoters{})
 			override := model.BootState{Version: model.BootStateVersion, Enabled: redfish.BootContinuous, Target: target}
-			o.Machines[1].Annotations[markers.Boot] = override.String()
+			o.VMs[1].Annotations[markers.Boot] = override.String()
 			requireRefusal(t, o, refused)
 		})
 	}
@@ -136,7 +136,7 @@ func TestOnlyAnOverrideForAnInstallerExcusesARestartingMember(t *testing.T) {
 func TestMemberThatIsBeingReplacedRefusesAlthoughItIsOff(t *testing.T) {
 	t.Parallel()
 	o := protectedMembers("", "healthy halted+ended healthy", record.OtherVoters{})
-	editReport(&o.Machines[1], func(r *record.MemberReport) { r.Replacing = true })
+	editReport(&o.VMs[1], func(r *record.MemberReport) { r.Replacing = true })
 	requireRefusal(t, o, true)
 }
 
@@ -187,7 +187,7 @@ func TestProtectionSeesAnEvictionBeforeKubeVirtDoes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				o := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
-				vmi := &o.Instances[c.member]
+				vmi := &o.VMIs[c.member]
 				pod := `{"metadata":{"deletionTimestamp":"2000-01-01T00:00:00Z","labels":{"kubevirt.io/created-by":"` + string(vmi.UID) + `"}},` +
 					`"spec":{"nodeName":"` + vmi.Status.NodeName + c.node + `"},"status":{"phase":"Running"}}`
 				b := newBackendWithMembers(t, o, json.RawMessage(pod))

@@ -131,9 +131,9 @@ func TestPowerOffBetweenTwoReadsIsNotTakenForAnEviction(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		before := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
 		after := protectedMembers("", "healthy halted+evicted healthy", record.OtherVoters{})
-		after.Machines[1].Generation++
-		after.Machines[1].ResourceVersion = "2"
-		after.Instances[1].ResourceVersion = "3"
+		after.VMs[1].Generation++
+		after.VMs[1].ResourceVersion = "2"
+		after.VMIs[1].ResourceVersion = "3"
 		b := newBackendOn(t, &tearingAPI{before: newReadOnlyAPI(t, before), after: newReadOnlyAPI(t, after)}, before)
 		require.ErrorIs(t, b.tryReset(t, "prod-0", redfish.ResetForceOff), redfish.ErrUnavailable, "the reset has got as far as a write")
 	})

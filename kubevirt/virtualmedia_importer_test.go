@@ -278,7 +278,7 @@ func TestDeniedImporterNamesTheRequiredPermissions(t *testing.T) {
 			images := startTLSImageServer(t)
 			s := startClusterWith(t, sim.Options{
 				Delays: noDelays(), CDI: "1.65", Program: runImporter,
-				Users: []sim.User{{Name: "system:serviceaccount:a:b", Token: "t", Rights: rules}},
+				Users: []sim.User{{Name: "system:serviceaccount:a:b", Token: "t", Permissions: rules}},
 			})
 			s.user = "system:serviceaccount:a:b"
 			b, _ := s.startReplicaWith(t, importerMedia())
@@ -349,7 +349,7 @@ func startClusterWithoutImporterRole(t *testing.T) *testCluster {
 	t.Helper()
 	all := []string{"get", "list", "watch", "create", "update", "patch", "delete"}
 	options := oldCDIOptions()
-	options.Users = []sim.User{{Name: "restricted", Token: "t", Rights: []sim.Permission{
+	options.Users = []sim.User{{Name: "restricted", Token: "t", Permissions: []sim.Permission{
 		{Groups: []string{"kubevirt.io", "subresources.kubevirt.io", "cdi.kubevirt.io"}, Resources: []string{"*"}, Verbs: all},
 		{Groups: []string{""}, Resources: []string{"persistentvolumeclaims"}, Verbs: []string{"get", "list", "watch"}},
 	}}}

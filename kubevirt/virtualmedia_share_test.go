@@ -325,7 +325,7 @@ func TestCDAndUSBStickShareAnImport(t *testing.T) {
 func TestSharingNeedsPermissionToPatchDataVolumes(t *testing.T) {
 	t.Parallel()
 	all := []string{"list", "watch", "create", "delete"}
-	s := startClusterWith(t, sim.Options{Delays: noDelays(), Users: []sim.User{{Name: "system:serviceaccount:a:b", Token: "t", Rights: []sim.Permission{
+	s := startClusterWith(t, sim.Options{Delays: noDelays(), Users: []sim.User{{Name: "system:serviceaccount:a:b", Token: "t", Permissions: []sim.Permission{
 		{Groups: []string{"kubevirt.io", "subresources.kubevirt.io"}, Resources: []string{"*"}, Verbs: []string{"*"}},
 		{Groups: []string{"cdi.kubevirt.io"}, Resources: []string{"datavolumes"}, Verbs: all},
 		{Groups: []string{""}, Resources: []string{"persistentvolumeclaims"}, Verbs: all},

@@ -14,10 +14,10 @@ import (
 
 // Inventory holds the objects to audit. It is read-only.
 type Inventory struct {
-	Machines  []kubevirtv1.VirtualMachine
-	Instances []kubevirtv1.VirtualMachineInstance
-	Budgets   []policyv1.PodDisruptionBudget
-	Claims    []corev1.PersistentVolumeClaim
+	VMs    []kubevirtv1.VirtualMachine
+	VMIs   []kubevirtv1.VirtualMachineInstance
+	PDBs   []policyv1.PodDisruptionBudget
+	Claims []corev1.PersistentVolumeClaim
 	// Volumes, Nodes and KubeVirts are optional. Rules that need them are skipped without them.
 	Volumes   []corev1.PersistentVolume
 	Nodes     []corev1.Node
@@ -69,7 +69,7 @@ func indexPlanes(planes []v1alpha1.VirtualizedControlPlane) map[types.Namespaced
 // about individual members last.
 func Audit(inventory *Inventory, options Options) Report {
 	a := &audit{
-		Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.Machines), disks: indexDisks(inventory),
+		Inventory: inventory, options: options, nodes: vmNodes(inventory.Nodes), macs: indexMACs(inventory.VMs), disks: indexDisks(inventory),
 		planes: indexPlanes(inventory.Planes), topologyKeys: map[string]bool{},
 	}
 	planes := controlPlanesOf(inventory, options)

@@ -45,9 +45,9 @@ type edit func(*vmpolicy.Inventory)
 func spec(change func(*kubevirtv1.VirtualMachineInstanceSpec), members ...string) edit {
 	return func(in *vmpolicy.Inventory) {
 		template(change, members...)(in)
-		for i := range in.Instances {
-			if len(members) == 0 || slices.Contains(members, in.Instances[i].Name) {
-				change(&in.Instances[i].Spec)
+		for i := range in.VMIs {
+			if len(members) == 0 || slices.Contains(members, in.VMIs[i].Name) {
+				change(&in.VMIs[i].Spec)
 			}
 		}
 	}
@@ -56,9 +56,9 @@ func spec(change func(*kubevirtv1.VirtualMachineInstanceSpec), members ...string
 // template is like spec but leaves the VMIs unchanged.
 func template(change func(*kubevirtv1.VirtualMachineInstanceSpec), members ...string) edit {
 	return func(in *vmpolicy.Inventory) {
-		for i := range in.Machines {
-			if len(members) == 0 || slices.Contains(members, in.Machines[i].Name) {
-				change(&in.Machines[i].Spec.Template.Spec)
+		for i := range in.VMs {
+			if len(members) == 0 || slices.Contains(members, in.VMs[i].Name) {
+				change(&in.VMs[i].Spec.Template.Spec)
 			}
 		}
 	}
@@ -66,11 +66,11 @@ func template(change func(*kubevirtv1.VirtualMachineInstanceSpec), members ...st
 
 // vm changes member control-plane-1.
 func vm(change func(*kubevirtv1.VirtualMachine)) edit {
-	return func(in *vmpolicy.Inventory) { change(&in.Machines[1]) }
+	return func(in *vmpolicy.Inventory) { change(&in.VMs[1]) }
 }
 
 func pdb(change func(*policyv1.PodDisruptionBudgetSpec)) edit {
-	return func(in *vmpolicy.Inventory) { change(&in.Budgets[0].Spec) }
+	return func(in *vmpolicy.Inventory) { change(&in.PDBs[0].Spec) }
 }
 
 // kubeVirt changes the cluster's configuration.
@@ -110,20 +110,20 @@ func pin(volume int, node string) edit {
 // worker adds a non-member VM.
 func worker(change func(*kubevirtv1.VirtualMachine)) edit {
 	return func(in *vmpolicy.Inventory) {
-		w := in.Machines[0].DeepCopy()
+		w := in.VMs[0].DeepCopy()
 		w.Name, w.Labels = "worker-0", map[string]string{"role": "worker"}
 		w.Spec.Template.ObjectMeta.Labels = map[string]string{"role": "worker"}
 		w.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:bb:00:00"
 		change(w)
-		in.Machines = append(in.Machines, *w)
+		in.VMs = append(in.VMs, *w)
 	}
 }
 
 // relabel replaces the labels of all VMs, templates and VMIs.
 func relabel(set map[string]string) edit {
 	return func(in *vmpolicy.Inventory) {
-		for i := range in.Machines {
-			in.Machines[i].Labels, in.Machines[i].Spec.Template.ObjectMeta.Labels, in.Instances[i].Labels = set, set, set
+		for i := range in.VMs {
+			in.VMs[i].Labels, in.VMs[i].Spec.Template.ObjectMeta.Labels, in.VMIs[i].Labels = set, set, set
 		}
 	}
 }
@@ -135,24 +135,24 @@ func stateClaim(in *vmpolicy.Inventory) {
 	claim.Spec.VolumeName, volume.Name = "state", "state"
 	in.Claims, in.Volumes = append(in.Claims, *claim), append(in.Volumes, *volume)
 	pin(len(in.Volumes)-1, "host-1")(in)
-	in.Machines[1].Spec.Template.Spec.Domain.Firmware.Bootloader.EFI.Persistent = new(true)
-	in.Instances[1].Status.VolumeStatus = []kubevirtv1.VolumeStatus{
+	in.VMs[1].Spec.Template.Spec.Domain.Firmware.Bootloader.EFI.Persistent = new(true)
+	in.VMIs[1].Status.VolumeStatus = []kubevirtv1.VolumeStatus{
 		{Name: "persistent-state-for-this-vm", PersistentVolumeClaimInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: claim.Name}},
 	}
 }
 
-func stopped(in *vmpolicy.Inventory) { in.Instances = nil }
+func stopped(in *vmpolicy.Inventory) { in.VMIs = nil }
 
 // managed makes a VirtualizedControlPlane the controller of the VMs and the PDB.
 func managed(in *vmpolicy.Inventory) {
 	owners := []metav1.OwnerReference{vmpolicy.Owner(&v1alpha1.VirtualizedControlPlane{})}
-	in.Budgets[0].OwnerReferences = owners
-	for i := range in.Machines {
-		in.Machines[i].OwnerReferences = owners
+	in.PDBs[0].OwnerReferences = owners
+	for i := range in.VMs {
+		in.VMs[i].OwnerReferences = owners
 	}
 }
 
-func single(in *vmpolicy.Inventory) { in.Machines, in.Instances = in.Machines[:1], in.Instances[:1] }
+func single(in *vmpolicy.Inventory) { in.VMs, in.VMIs = in.VMs[:1], in.VMIs[:1] }
 
 func annotated(key, value string) edit {
 	return vm(func(m *kubevirtv1.VirtualMachine) { metav1.SetMetaDataAnnotation(&m.ObjectMeta, key, value) })
@@ -184,25 +184,25 @@ func TestCompliantVariantsHaveNoFindings(t *testing.T) {
 	tests := map[string]edit{
 		"unchanged": func(*vmpolicy.Inventory) {},
 		"not yet installed": func(in *vmpolicy.Inventory) {
-			in.Instances = nil
-			in.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+			in.VMIs = nil
+			in.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
 		},
 		"spec.running":              vm(func(m *kubevirtv1.VirtualMachine) { m.Spec.RunStrategy, m.Spec.Running = nil, new(true) }),
 		"no cluster-scoped objects": func(in *vmpolicy.Inventory) { in.Nodes, in.Volumes, in.KubeVirts = nil, nil, nil },
 		"single member": func(in *vmpolicy.Inventory) {
-			in.Machines, in.Instances = in.Machines[:1], in.Instances[:1]
-			in.Machines[0].Spec.Template.Spec.Affinity = nil
-			in.Instances[0].Spec.Affinity = nil
-			in.Budgets[0].Spec.MinAvailable = new(intstr.FromInt(1))
+			in.VMs, in.VMIs = in.VMs[:1], in.VMIs[:1]
+			in.VMs[0].Spec.Template.Spec.Affinity = nil
+			in.VMIs[0].Spec.Affinity = nil
+			in.PDBs[0].Spec.MinAvailable = new(intstr.FromInt(1))
 		},
 		"five members": func(in *vmpolicy.Inventory) {
 			for i, name := range []string{"control-plane-3", "control-plane-4"} {
-				m := in.Machines[0].DeepCopy()
+				m := in.VMs[0].DeepCopy()
 				m.Name = name
 				m.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = []string{"02:00:00:aa:00:03", "02:00:00:aa:00:04"}[i]
-				in.Machines = append(in.Machines, *m)
+				in.VMs = append(in.VMs, *m)
 			}
-			in.Budgets[0].Spec.MinAvailable = new(intstr.FromInt(4))
+			in.PDBs[0].Spec.MinAvailable = new(intstr.FromInt(4))
 		},
 		"exec probe": spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 			s.ReadinessProbe.Handler = kubevirtv1.Handler{Exec: &corev1.ExecAction{Command: []string{"etcdctl", "endpoint", "health"}}}
@@ -232,14 +232,14 @@ func TestCompliantVariantsHaveNoFindings(t *testing.T) {
 		}),
 		"with workers": worker(unchanged),
 		"PDB for workers": combine(worker(unchanged), func(in *vmpolicy.Inventory) {
-			b := in.Budgets[0].DeepCopy()
+			b := in.PDBs[0].DeepCopy()
 			b.Name, b.Spec.Selector = "workers", selecting(map[string]string{"role": "worker"})
-			in.Budgets = append(in.Budgets, *b)
+			in.PDBs = append(in.PDBs, *b)
 		}),
 		"PDB in another namespace": func(in *vmpolicy.Inventory) {
-			b := in.Budgets[0].DeepCopy()
+			b := in.PDBs[0].DeepCopy()
 			b.Namespace = "other"
-			in.Budgets = append(in.Budgets, *b)
+			in.PDBs = append(in.PDBs, *b)
 		},
 		"IfHealthyBudget": pdb(func(s *policyv1.PodDisruptionBudgetSpec) {
 			s.UnhealthyPodEvictionPolicy = new(policyv1.IfHealthyBudget)
@@ -260,9 +260,9 @@ func TestCompliantVariantsHaveNoFindings(t *testing.T) {
 		"PDB raised by the controller":        combine(managed, pdb(withMinAvailable(intstr.FromInt(3)))),
 		"state PVC that is no longer mounted": combine(stateClaim, stopped, template(efi(nil))),
 		"finished VMI": func(in *vmpolicy.Inventory) {
-			in.Instances[1].Status.NodeName, in.Instances[1].Status.Phase = "host-0", kubevirtv1.Succeeded
+			in.VMIs[1].Status.NodeName, in.VMIs[1].Status.Phase = "host-0", kubevirtv1.Succeeded
 		},
-		"migratable, and updates do not migrate": func(in *vmpolicy.Inventory) { migratable(&in.Instances[0]) },
+		"migratable, and updates do not migrate": func(in *vmpolicy.Inventory) { migratable(&in.VMIs[0]) },
 		"updates migrate, not migratable":        kubeVirt(func(k *kubevirtv1.KubeVirtSpec) { k.WorkloadUpdateStrategy.WorkloadUpdateMethods = migrating }),
 		"single node with local disks":           combine(func(in *vmpolicy.Inventory) { in.Nodes = in.Nodes[:1] }, pin(0, "host-0"), pin(1, "host-0")),
 		"a redfish client asked for its firmware": vm(func(m *kubevirtv1.VirtualMachine) {
@@ -310,8 +310,8 @@ func TestSuggestedFixesClearFindings(t *testing.T) {
 	in := fixture(t, "recipe-4.22.yaml")
 	pods := map[string]string{vmpolicy.ClusterLabel: "ocp422"}
 	require.Contains(t, vmpolicy.Audit(in, vmpolicy.Options{}).Findings[0].Fix, `"minAvailable":2`)
-	for i := range in.Machines {
-		m := &in.Machines[i]
+	for i := range in.VMs {
+		m := &in.VMs[i]
 		m.Labels[vmpolicy.ClusterLabel], m.Spec.Template.ObjectMeta.Labels[vmpolicy.ClusterLabel] = "ocp422", "ocp422"
 		s := &m.Spec.Template.Spec
 		s.EvictionStrategy = new(vmpolicy.EvictionStrategy)
@@ -321,7 +321,7 @@ func TestSuggestedFixesClearFindings(t *testing.T) {
 		s.Domain.Firmware = &kubevirtv1.Firmware{Bootloader: &kubevirtv1.Bootloader{EFI: &kubevirtv1.EFI{SecureBoot: new(false)}}}
 		s.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:0" + m.Name[len(m.Name)-1:]
 	}
-	in.Budgets = []policyv1.PodDisruptionBudget{{ObjectMeta: metav1.ObjectMeta{Name: "b", Namespace: "ocp422"}, Spec: vmpolicy.BudgetSpec(3, pods)}}
+	in.PDBs = []policyv1.PodDisruptionBudget{{ObjectMeta: metav1.ObjectMeta{Name: "b", Namespace: "ocp422"}, Spec: vmpolicy.PDBSpec(3, pods)}}
 	require.Empty(t, vmpolicy.Audit(in, vmpolicy.Options{}).Findings)
 }
 
@@ -363,19 +363,19 @@ func efi(secure *bool) func(*kubevirtv1.VirtualMachineInstanceSpec) {
 
 func TestClusterLabelSeparatesControlPlanes(t *testing.T) {
 	in := fixture(t, "recipe-5.0.yaml", "recipe-4.22.yaml")
-	for i := range in.Machines {
-		in.Machines[i].Namespace = "ocp50"
-		if in.Machines[i].Labels["vcp-cluster"] == "" {
-			in.Machines[i].Labels["vcp-cluster"] = "ocp422"
+	for i := range in.VMs {
+		in.VMs[i].Namespace = "ocp50"
+		if in.VMs[i].Labels["vcp-cluster"] == "" {
+			in.VMs[i].Labels["vcp-cluster"] = "ocp422"
 		}
 	}
 	report := vmpolicy.Audit(in, vmpolicy.Options{})
 	require.Equal(t, 2, report.ControlPlanes)
 	require.Equal(t, 6, report.Machines)
 	require.Equal(t, 1, vmpolicy.Audit(in, vmpolicy.Options{Selector: labels.SelectorFromSet(labels.Set{"vcp-cluster": "ocp50"})}).ControlPlanes)
-	for i := range in.Machines {
-		delete(in.Machines[i].Labels, "vcp-cluster")
-		delete(in.Machines[i].Spec.Template.ObjectMeta.Labels, "vcp-cluster")
+	for i := range in.VMs {
+		delete(in.VMs[i].Labels, "vcp-cluster")
+		delete(in.VMs[i].Spec.Template.ObjectMeta.Labels, "vcp-cluster")
 	}
 	require.Equal(t, []string{"members ControlPlane ocp50/ocp50"}, findingKeys(vmpolicy.Audit(in, vmpolicy.Options{})))
 }
@@ -387,14 +387,14 @@ func TestUnlabelledVMsAreIgnoredUnlessSelected(t *testing.T) {
 	require.Equal(t, vmpolicy.Report{ControlPlanes: 1, Machines: 3, Findings: []vmpolicy.Finding{}}, report)
 	selected := labels.NewSelector().Add(requirement(t, "none", selection.DoesNotExist))
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{Selector: selected}).ControlPlanes)
-	in.Machines[3].Namespace = "workers"
+	in.VMs[3].Namespace = "workers"
 	require.Equal(t, 2, vmpolicy.Audit(in, vmpolicy.Options{}).ControlPlanes)
 }
 
 func TestDeclaredWorkersCanBeSkipped(t *testing.T) {
 	in := compliantInventory(t)
 	worker(func(m *kubevirtv1.VirtualMachine) { m.Namespace = "workers" })(in)
-	in.Machines[0].Labels["role"] = "worker" // the label of its control plane counts for more
+	in.VMs[0].Labels["role"] = "worker" // the label of its control plane counts for more
 	everything := labels.NewSelector().Add(requirement(t, "none", selection.DoesNotExist))
 	for _, selector := range []labels.Selector{nil, everything} {
 		report := vmpolicy.Audit(in, vmpolicy.Options{Selector: selector, SkipWorkers: true})
@@ -417,7 +417,7 @@ func TestAcceptedRulesFindNothing(t *testing.T) {
 
 // A minimal VM must not cause a panic.
 func TestAnEmptyVMIsAudited(t *testing.T) {
-	in := &vmpolicy.Inventory{Machines: []kubevirtv1.VirtualMachine{{ObjectMeta: metav1.ObjectMeta{Name: "a", Namespace: "b"}}}}
+	in := &vmpolicy.Inventory{VMs: []kubevirtv1.VirtualMachine{{ObjectMeta: metav1.ObjectMeta{Name: "a", Namespace: "b"}}}}
 	report := vmpolicy.Audit(in, vmpolicy.Options{})
 	require.Equal(t, 1, report.Machines)
 	require.NotEmpty(t, report.Findings)

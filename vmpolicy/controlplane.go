@@ -39,7 +39,7 @@ func controlPlanesOf(inventory *Inventory, options Options) []*controlPlane {
 	type key struct{ namespace, cluster string }
 	planes := map[key]*controlPlane{}
 	all := membersOf(inventory)
-	namespaces := indexNamespaces(all, inventory.Budgets)
+	namespaces := indexNamespaces(all, inventory.PDBs)
 	for _, m := range selectMembers(all, options.Selector) {
 		if options.SkipWorkers && m.isWorker() {
 			continue
@@ -79,14 +79,14 @@ func (m *member) cluster() string {
 func membersOf(inventory *Inventory) []*member {
 	type key struct{ namespace, name string }
 	live := map[key]*kubevirtv1.VirtualMachineInstance{}
-	for i := range inventory.Instances {
-		if vmi := &inventory.Instances[i]; !vmi.IsFinal() && vmi.DeletionTimestamp == nil {
+	for i := range inventory.VMIs {
+		if vmi := &inventory.VMIs[i]; !vmi.IsFinal() && vmi.DeletionTimestamp == nil {
 			live[key{vmi.Namespace, vmi.Name}] = vmi
 		}
 	}
-	all := make([]*member, 0, len(inventory.Machines))
-	for i := range inventory.Machines {
-		vm := &inventory.Machines[i]
+	all := make([]*member, 0, len(inventory.VMs))
+	for i := range inventory.VMs {
+		vm := &inventory.VMs[i]
 		m := &member{vm: vm, template: vm.Spec.Template, vmi: live[key{vm.Namespace, vm.Name}]}
 		if m.template == nil {
 			m.template = &kubevirtv1.VirtualMachineInstanceTemplateSpec{}

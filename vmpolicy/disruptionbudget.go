@@ -15,10 +15,10 @@ import (
 // MinAvailable returns how many of n members must stay up: all but one, and at least a quorum.
 func MinAvailable(n int) int { return max(record.Majority(n), n-1) }
 
-// BudgetSpec returns the PDB spec for n members with these template labels. Only an integer minAvailable works. For
+// PDBSpec returns the PDB spec for n members with these template labels. Only an integer minAvailable works. For
 // maxUnavailable and percentages the disruption controller needs the owner's scale, which a VMI lacks, so it would
 // never allow an eviction (kubernetes pkg/controller/disruption).
-func BudgetSpec(n int, labels map[string]string) policyv1.PodDisruptionBudgetSpec {
+func PDBSpec(n int, labels map[string]string) policyv1.PodDisruptionBudgetSpec {
 	minAvailable := intstr.FromInt(MinAvailable(n))
 	return policyv1.PodDisruptionBudgetSpec{MinAvailable: &minAvailable, Selector: &metav1.LabelSelector{MatchLabels: labels}}
 }
@@ -83,7 +83,7 @@ func (p *controlPlane) coverageBy(b *budget) pdb {
 
 func (p *controlPlane) missingPDB() problem {
 	return problem{RuleDisruptionBudget, "No PodDisruptionBudget covers its members, so drains can evict all of them at once.",
-		p.labelFix() + "create a PodDisruptionBudget with the spec " + toJSON(BudgetSpec(len(p.members), p.labels()))}
+		p.labelFix() + "create a PodDisruptionBudget with the spec " + toJSON(PDBSpec(len(p.members), p.labels()))}
 }
 
 // isOpened reports whether the controller's own PDB is lifted, as it is for spec.allowDowntime. The controller

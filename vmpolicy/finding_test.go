@@ -38,7 +38,7 @@ var faults = map[string]fault{
 	"LiveMigrateIfPossible": {spec(withEviction(kubevirtv1.EvictionStrategyLiveMigrateIfPossible), "control-plane-1"), []string{"eviction-strategy" + second}, "can live-migrate the member"},
 	"External":              {spec(withEviction(kubevirtv1.EvictionStrategyExternal), "control-plane-1"), []string{"eviction-strategy" + second}, "unless another controller stops the VM"},
 	"LiveMigrate still running": {func(in *vmpolicy.Inventory) {
-		withEviction(kubevirtv1.EvictionStrategyLiveMigrate)(&in.Instances[1].Spec)
+		withEviction(kubevirtv1.EvictionStrategyLiveMigrate)(&in.VMIs[1].Spec)
 	},
 		[]string{"eviction-strategy" + second}, "predates the template fix"},
 
@@ -50,8 +50,8 @@ var faults = map[string]fault{
 		m.Annotations = map[string]string{"kubevirt-redfish.io/run-strategy": "Manual"}
 	}), []string{"run-strategy" + second}, "The annotation kubevirt-redfish.io/run-strategy is Manual"},
 
-	"no PDB":               {func(in *vmpolicy.Inventory) { in.Budgets = nil }, []string{"disruption-budget" + plane}, "all of them at once"},
-	"PDB elsewhere":        {func(in *vmpolicy.Inventory) { in.Budgets[0].Namespace = "other" }, []string{"disruption-budget" + plane}, "No PodDisruptionBudget"},
+	"no PDB":               {func(in *vmpolicy.Inventory) { in.PDBs = nil }, []string{"disruption-budget" + plane}, "all of them at once"},
+	"PDB elsewhere":        {func(in *vmpolicy.Inventory) { in.PDBs[0].Namespace = "other" }, []string{"disruption-budget" + plane}, "No PodDisruptionBudget"},
 	"PDB without selector": {pdb(func(s *policyv1.PodDisruptionBudgetSpec) { s.Selector = nil }), []string{"disruption-budget" + plane}, "No PodDisruptionBudget"},
 	"maxUnavailable": {pdb(func(s *policyv1.PodDisruptionBudgetSpec) {
 		s.MinAvailable, s.MaxUnavailable = nil, new(intstr.FromInt(1))
@@ -63,12 +63,12 @@ var faults = map[string]fault{
 	"minAvailable 3": {pdb(withMinAvailable(intstr.FromInt(3))), []string{budget}, "none can be evicted"},
 	"minAvailable 3 of 5": {func(in *vmpolicy.Inventory) {
 		for i, name := range []string{"control-plane-3", "control-plane-4"} {
-			m := in.Machines[0].DeepCopy()
+			m := in.VMs[0].DeepCopy()
 			m.Name = name
 			m.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = []string{"02:00:00:aa:00:03", "02:00:00:aa:00:04"}[i]
-			in.Machines = append(in.Machines, *m)
+			in.VMs = append(in.VMs, *m)
 		}
-		in.Budgets[0].Spec.MinAvailable = new(intstr.FromInt(3))
+		in.PDBs[0].Spec.MinAvailable = new(intstr.FromInt(3))
 	}, []string{budget}, "leave no spare"},
 	"AlwaysAllow": {pdb(func(s *policyv1.PodDisruptionBudgetSpec) {
 		s.UnhealthyPodEvictionPolicy = new(policyv1.AlwaysAllow)
@@ -82,21 +82,21 @@ var faults = map[string]fault{
 		s.MinAvailable, s.Selector = new(intstr.FromInt(3)), selecting(map[string]string{"kubevirt.io": "virt-launcher"})
 	})), []string{budget}, "also selects worker-0 and counts"},
 	"two PDBs": {func(in *vmpolicy.Inventory) {
-		b := in.Budgets[0].DeepCopy()
+		b := in.PDBs[0].DeepCopy()
 		b.Name = "again"
-		in.Budgets = append(in.Budgets, *b)
+		in.PDBs = append(in.PDBs, *b)
 	}, []string{budget}, "as does PodDisruptionBudget again"},
 	"two PDBs for one": {func(in *vmpolicy.Inventory) {
-		b := in.Budgets[0].DeepCopy()
+		b := in.PDBs[0].DeepCopy()
 		b.Name, b.Spec.Selector = "z", selecting(map[string]string{"vm.kubevirt.io/name": "control-plane-1"})
-		in.Budgets = append(in.Budgets, *b)
+		in.PDBs = append(in.PDBs, *b)
 	}, []string{"disruption-budget PodDisruptionBudget prod/z", "disruption-budget PodDisruptionBudget prod/z"}, "with two PDBs every eviction fails"},
-	"the label on the VM only": {combine(vm(func(m *kubevirtv1.VirtualMachine) { delete(m.Spec.Template.ObjectMeta.Labels, "vcp-cluster") }), func(in *vmpolicy.Inventory) { delete(in.Instances[1].Labels, "vcp-cluster") }), []string{"template-labels" + second}, "are on the VM but not on its template"},
-	"label missing on the VMI": {func(in *vmpolicy.Inventory) { delete(in.Instances[1].Labels, "vcp-cluster") }, []string{"template-labels" + second}, "predates the template labels"},
+	"the label on the VM only": {combine(vm(func(m *kubevirtv1.VirtualMachine) { delete(m.Spec.Template.ObjectMeta.Labels, "vcp-cluster") }), func(in *vmpolicy.Inventory) { delete(in.VMIs[1].Labels, "vcp-cluster") }), []string{"template-labels" + second}, "are on the VM but not on its template"},
+	"label missing on the VMI": {func(in *vmpolicy.Inventory) { delete(in.VMIs[1].Labels, "vcp-cluster") }, []string{"template-labels" + second}, "predates the template labels"},
 
 	"no probe":                       {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = nil }), perMember("readiness-probe", "prod/control-plane-"), "ready before the guest has booted"},
 	"no probe, target not connected": {combine(noProbe, managed, verdict(quorum.Verdict{NotConnected: true})), perMember("readiness-probe", "prod/control-plane-"), "no readiness probe"},
-	"no probe on the VMI":            {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.ReadinessProbe = nil }, []string{"readiness-probe" + second}, "predates the template fix"},
+	"no probe on the VMI":            {func(in *vmpolicy.Inventory) { in.VMIs[1].Spec.ReadinessProbe = nil }, []string{"readiness-probe" + second}, "predates the template fix"},
 	"an empty probe":                 {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.ReadinessProbe = &kubevirtv1.Probe{} }, "control-plane-1"), []string{"readiness-probe" + second}, "has no handler"},
 	"a probe on the wrong network": {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) {
 		s.ReadinessProbe.Handler = kubevirtv1.Handler{HTTPGet: &corev1.HTTPGetAction{}}
@@ -104,7 +104,7 @@ var faults = map[string]fault{
 
 	"no anti-affinity":                     {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Affinity = nil }), perMember("anti-affinity", "prod/control-plane-"), "neither anti-affinity nor"},
 	"no anti-affinity of one":              {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Affinity = nil }, "control-plane-1"), []string{"anti-affinity" + second}, "off the nodes of control-plane-0 and control-plane-2"},
-	"no anti-affinity on the VMI":          {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.Affinity = nil }, []string{"anti-affinity" + second}, "predates the template fix"},
+	"no anti-affinity on the VMI":          {func(in *vmpolicy.Inventory) { in.VMIs[1].Spec.Affinity = nil }, []string{"anti-affinity" + second}, "predates the template fix"},
 	"anti-affinity preferred":              {spec(preferred, "control-plane-1"), []string{"anti-affinity" + second}, "preferred, not required"},
 	"anti-affinity to others":              {spec(required(func(term *corev1.PodAffinityTerm) { term.LabelSelector.MatchLabels["vcp-cluster"] = "stage" }), "control-plane-1"), []string{"anti-affinity" + second}, "other labels or another namespace"},
 	"anti-affinity without selector":       {spec(required(func(term *corev1.PodAffinityTerm) { term.LabelSelector = nil }), "control-plane-1"), []string{"anti-affinity" + second}, "other labels or another namespace"},
@@ -168,13 +168,13 @@ var faults = map[string]fault{
 		in.Volumes[1].Spec.NodeAffinity.Required.NodeSelectorTerms = []corev1.NodeSelectorTerm{{MatchFields: []corev1.NodeSelectorRequirement{byName}}}
 	}), []string{"pinned-disk" + second}, "pinned to long."},
 	"disks pinned to one node": {combine(pin(0, "host-0"), pin(1, "host-0")), []string{"shared-disk-host" + plane, "pinned-disk VirtualMachine prod/control-plane-0", "pinned-disk" + second}, "control-plane-0 and control-plane-1 are pinned to host-0"},
-	"shared node":              {func(in *vmpolicy.Inventory) { in.Instances[1].Status.NodeName = "host-0" }, []string{"shared-host" + plane}, "control-plane-0 and control-plane-1 run on host-0"},
-	"updates migrate":          {combine(kubeVirt(func(k *kubevirtv1.KubeVirtSpec) { k.WorkloadUpdateStrategy.WorkloadUpdateMethods = migrating }), func(in *vmpolicy.Inventory) { migratable(&in.Instances[1]) }), []string{"live-migration" + plane}, "KubeVirt updates live-migrate control-plane-1"},
+	"shared node":              {func(in *vmpolicy.Inventory) { in.VMIs[1].Status.NodeName = "host-0" }, []string{"shared-host" + plane}, "control-plane-0 and control-plane-1 run on host-0"},
+	"updates migrate":          {combine(kubeVirt(func(k *kubevirtv1.KubeVirtSpec) { k.WorkloadUpdateStrategy.WorkloadUpdateMethods = migrating }), func(in *vmpolicy.Inventory) { migratable(&in.VMIs[1]) }), []string{"live-migration" + plane}, "KubeVirt updates live-migrate control-plane-1"},
 	"no grace period":          {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.TerminationGracePeriodSeconds = nil }, "control-plane-1"), []string{"termination-grace-period" + second}, "30 s after"},
 	"a short grace period":     {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.TerminationGracePeriodSeconds = new(int64(60)) }, "control-plane-1"), []string{"termination-grace-period" + second}, "60 s after"},
 	"two members": {func(in *vmpolicy.Inventory) {
-		in.Machines = in.Machines[:2]
-		withMinAvailable(intstr.FromInt32(2))(&in.Budgets[0].Spec)
+		in.VMs = in.VMs[:2]
+		withMinAvailable(intstr.FromInt32(2))(&in.PDBs[0].Spec)
 	}, []string{"members" + plane}, "no more failures than 1"},
 	"running and a runStrategy": {vm(func(m *kubevirtv1.VirtualMachine) { m.Spec.Running = new(true) }), []string{"run-strategy" + second}, "both"},
 }

@@ -44,9 +44,9 @@ func add(t testing.TB, inventory *vmpolicy.Inventory, document []byte) {
 	require.NoError(t, yaml.Unmarshal(document, &kind))
 	switch kind.Kind {
 	case "VirtualMachine":
-		inventory.Machines = append(inventory.Machines, read[kubevirtv1.VirtualMachine](t, document))
+		inventory.VMs = append(inventory.VMs, read[kubevirtv1.VirtualMachine](t, document))
 	case "PodDisruptionBudget":
-		inventory.Budgets = append(inventory.Budgets, read[policyv1.PodDisruptionBudget](t, document))
+		inventory.PDBs = append(inventory.PDBs, read[policyv1.PodDisruptionBudget](t, document))
 	case "PersistentVolumeClaim":
 		inventory.Claims = append(inventory.Claims, read[corev1.PersistentVolumeClaim](t, document))
 	case "PersistentVolume":
@@ -70,8 +70,8 @@ func read[T any](t testing.TB, document []byte) (object T) {
 func compliantInventory(t testing.TB) *vmpolicy.Inventory {
 	t.Helper()
 	inventory := fixture(t, "correct.yaml", "cluster.yaml")
-	for i := range inventory.Machines {
-		inventory.Instances = append(inventory.Instances, newVMI(t, &inventory.Machines[i], "host-"+strconv.Itoa(i)))
+	for i := range inventory.VMs {
+		inventory.VMIs = append(inventory.VMIs, newVMI(t, &inventory.VMs[i], "host-"+strconv.Itoa(i)))
 	}
 	return inventory
 }

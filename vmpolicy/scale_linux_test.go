@@ -25,21 +25,21 @@ const maxGrowth = 12
 var layouts = map[string]func(*vmpolicy.Inventory){
 	"compliant": func(*vmpolicy.Inventory) {},
 	"compliant with expressions": func(in *vmpolicy.Inventory) {
-		for i := range in.Budgets {
-			in.Budgets[i].Spec.Selector = &metav1.LabelSelector{
+		for i := range in.PDBs {
+			in.PDBs[i].Spec.Selector = &metav1.LabelSelector{
 				MatchLabels:      map[string]string{"redfish-enabled": "true"},
-				MatchExpressions: []metav1.LabelSelectorRequirement{{Key: vmpolicy.ClusterLabel, Operator: metav1.LabelSelectorOpIn, Values: []string{in.Budgets[i].Name}}},
+				MatchExpressions: []metav1.LabelSelectorRequirement{{Key: vmpolicy.ClusterLabel, Operator: metav1.LabelSelectorOpIn, Values: []string{in.PDBs[i].Name}}},
 			}
 		}
 	},
-	"no PDBs": func(in *vmpolicy.Inventory) { in.Budgets = nil },
+	"no PDBs": func(in *vmpolicy.Inventory) { in.PDBs = nil },
 	"one PDB for all": func(in *vmpolicy.Inventory) {
-		in.Budgets = in.Budgets[:1]
-		in.Budgets[0].Spec.Selector = &metav1.LabelSelector{}
+		in.PDBs = in.PDBs[:1]
+		in.PDBs[0].Spec.Selector = &metav1.LabelSelector{}
 	},
 	"copied MAC addresses": func(in *vmpolicy.Inventory) {
-		for i := range in.Machines {
-			in.Machines[i].Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:01"
+		for i := range in.VMs {
+			in.VMs[i].Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:01"
 		}
 	},
 }
@@ -51,23 +51,23 @@ func manyControlPlanes(t testing.TB, count int, layout func(*vmpolicy.Inventory)
 	for i := range count {
 		name := fmt.Sprint("cp", i)
 		own := map[string]string{vmpolicy.ClusterLabel: name}
-		for member := range model.Machines {
-			vm := model.Machines[member].DeepCopy()
+		for member := range model.VMs {
+			vm := model.VMs[member].DeepCopy()
 			vm.Name = fmt.Sprint(name, "-", member)
 			maps.Copy(vm.Labels, own)
 			maps.Copy(vm.Spec.Template.ObjectMeta.Labels, own)
 			spec := &vm.Spec.Template.Spec
 			spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0] = vmpolicy.AntiAffinity(own)
 			spec.Domain.Devices.Interfaces[0].MacAddress = fmt.Sprintf("02:00:00:%02x:%02x:%02x", i>>8, i&0xff, member)
-			vmi := model.Instances[member].DeepCopy()
+			vmi := model.VMIs[member].DeepCopy()
 			vmi.Name = vm.Name
 			vmi.Spec = *spec.DeepCopy()
 			maps.Copy(vmi.Labels, own)
-			in.Machines = append(in.Machines, *vm)
-			in.Instances = append(in.Instances, *vmi)
+			in.VMs = append(in.VMs, *vm)
+			in.VMIs = append(in.VMIs, *vmi)
 		}
-		in.Budgets = append(in.Budgets, policyv1.PodDisruptionBudget{
-			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: name}, Spec: vmpolicy.BudgetSpec(3, own),
+		in.PDBs = append(in.PDBs, policyv1.PodDisruptionBudget{
+			ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: name}, Spec: vmpolicy.PDBSpec(3, own),
 		})
 		in.Planes = append(in.Planes, v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "prod", Name: name}})
 	}
@@ -113,8 +113,8 @@ func TestFindingsNameTenOfManyOtherVMs(t *testing.T) {
 func TestOverlappingPDBsAreReportedOnceEachAndNotInPairs(t *testing.T) {
 	const planes = 12
 	in := manyControlPlanes(t, planes, func(in *vmpolicy.Inventory) {
-		for i := range in.Budgets {
-			in.Budgets[i].Spec.Selector = &metav1.LabelSelector{}
+		for i := range in.PDBs {
+			in.PDBs[i].Spec.Selector = &metav1.LabelSelector{}
 		}
 	})
 	overlaps := 0

@@ -76,12 +76,12 @@ func TestGeneratedVMsPassLint(t *testing.T) {
 		for i := range int(plane.Spec.Replicas) {
 			vm, err := vmpolicy.Machine(plane, i, allCapabilities)
 			require.NoError(t, err)
-			in.Machines, in.Instances = append(in.Machines, *vm), append(in.Instances, newVMI(t, vm, "host-"+strconv.Itoa(i)))
+			in.VMs, in.VMIs = append(in.VMs, *vm), append(in.VMIs, newVMI(t, vm, "host-"+strconv.Itoa(i)))
 		}
-		in.Budgets = []policyv1.PodDisruptionBudget{{ObjectMeta: plane.ObjectMeta, Spec: vmpolicy.BudgetSpec(len(in.Machines), vmpolicy.LauncherLabels("prod"))}}
+		in.PDBs = []policyv1.PodDisruptionBudget{{ObjectMeta: plane.ObjectMeta, Spec: vmpolicy.PDBSpec(len(in.VMs), vmpolicy.LauncherLabels("prod"))}}
 		report := vmpolicy.Audit(in, vmpolicy.Options{})
 		require.Empty(t, report.Findings, spec)
-		require.Len(t, in.Machines, report.Machines)
+		require.Len(t, in.VMs, report.Machines)
 	}
 }
 

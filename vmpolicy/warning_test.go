@@ -13,8 +13,8 @@ import (
 )
 
 func noTarget(in *vmpolicy.Inventory) {
-	for i := range in.Machines {
-		in.Machines[i].Annotations = nil
+	for i := range in.VMs {
+		in.VMs[i].Annotations = nil
 	}
 }
 
@@ -46,9 +46,9 @@ var advice = map[string]struct {
 	"annotation on a managed VM":  {managed, etcdHealth},
 
 	"no priority class":            {template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.PriorityClassName = "" }), priorityClass},
-	"no priority class on the VMI": {func(in *vmpolicy.Inventory) { in.Instances[1].Spec.PriorityClassName = "" }, priorityClass},
+	"no priority class on the VMI": {func(in *vmpolicy.Inventory) { in.VMIs[1].Spec.PriorityClassName = "" }, priorityClass},
 
-	"no descheduler opt-out": {func(in *vmpolicy.Inventory) { in.Machines[1].Spec.Template.ObjectMeta.Annotations = nil }, []vmpolicy.Rule{vmpolicy.RuleDescheduler}},
+	"no descheduler opt-out": {func(in *vmpolicy.Inventory) { in.VMs[1].Spec.Template.ObjectMeta.Annotations = nil }, []vmpolicy.Rule{vmpolicy.RuleDescheduler}},
 
 	"no CPU request": {spec(noRequests), cpuOvercommit},
 	"more vCPUs":     {spec(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.Domain.CPU.Threads = 2 }), cpuOvercommit},

@@ -60,7 +60,7 @@ func runOnMember(t *testing.T, service string, env map[string]string, line strin
 	o.Plane.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("VirtualizedControlPlane"))
 	manifest, err := json.Marshal(o.Plane)
 	require.NoError(t, err)
-	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(o.Plane, &o.Machines[0], secret).Build()
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(o.Plane, &o.VMs[0], secret).Build()
 	var out transcript
 	Run(t.Context(), strings.Fields(line), Streams{In: bytes.NewReader(manifest), Out: &out, Err: &out}, cmdutil.Factory{
 		Connect: connectTo(cluster),

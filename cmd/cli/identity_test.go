@@ -87,7 +87,7 @@ func newSite(t *testing.T) *site {
 	config.ContentType = "application/json"
 	cluster, err := client.New(config, client.Options{Scheme: hosting.Scheme()})
 	require.NoError(t, err)
-	for _, vm := range fixture.ControlPlane("cp1").Machines {
+	for _, vm := range fixture.ControlPlane("cp1").VMs {
 		vm.UID, vm.OwnerReferences, vm.Spec.RunStrategy = "", nil, new(kubevirtv1.RunStrategyHalted)
 		require.NoError(t, cluster.Create(t.Context(), &vm))
 		s.vms = append(s.vms, vm.UID)
@@ -146,12 +146,12 @@ func (s *site) view(a addresses) (*v1alpha1.VirtualizedControlPlane, client.With
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Spec.BMC.URL = a.member.URL
 	for i, uid := range s.vms {
-		o.Machines[i].UID = uid
+		o.VMs[i].UID = uid
 		m := &o.Plane.Status.Members[i]
 		m.BMCSecretName, m.BMCAddress = "bmc", a.member.URL+systems+"cp1."+m.Name
 	}
 	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...).WithObjects(
-		fixture.Host(0), fixture.Host(1), fixture.Host(2), fixture.KubeVirt(), fixture.CDI(), fixture.Network("cp1"),
+		fixture.Node(0), fixture.Node(1), fixture.Node(2), fixture.KubeVirt(), fixture.CDI(), fixture.Network("cp1"),
 		&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}},
 		&corev1.Secret{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "bmc", Labels: map[string]string{markers.Credentials: "true"}},

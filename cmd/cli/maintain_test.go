@@ -37,7 +37,7 @@ func TestMaintenanceCommandsRejectBadInput(t *testing.T) {
 }
 
 func TestMaintenanceCommandsKeepStandardOutputForTheirResult(t *testing.T) {
-	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Host(0), fixture.Host(1)).
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Node(0), fixture.Node(1)).
 		WithIndex(&coordinationv1.Lease{}, "metadata.name", func(client.Object) []string { return nil }).Build()
 	output := func(line string) string {
 		var out, errOut bytes.Buffer

@@ -17,9 +17,9 @@ import (
 
 func TestWideAndNameFormats(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[0].Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: "default", IP: "192.0.2.7"}, {IP: "192.0.2.8"}}
+	o.VMIs[0].Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: "default", IP: "192.0.2.7"}, {IP: "192.0.2.8"}}
 	c := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...).
-		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2)).Build()
+		WithObjects(fixture.Node(0), fixture.Node(1), fixture.Node(2)).Build()
 	output := func(line string) string {
 		var out, stderr strings.Builder
 		require.Zero(t, Run(t.Context(), strings.Fields(line), Streams{Out: &out, Err: &stderr}, cmdutil.Factory{Env: noEnv, Connect: connectTo(c)}), stderr.String())
@@ -31,7 +31,7 @@ func TestWideAndNameFormats(t *testing.T) {
 	wide := output("status vcp/prod -o wide")
 	require.Regexp(t, `FOR +DATA +AGENT +ADDRESSES +PROBLEM\n.* prod-0 .* Used +yes +192\.0\.2\.7\s`, wide)
 	require.Regexp(t, `SAFE TO DRAIN\n.* cp1/prod-0 `, wide)
-	require.Equal(t, "hm/kernel\n", output("maintain --name kernel --dry-run -o name "+fixture.Host(0).Name))
+	require.Equal(t, "hm/kernel\n", output("maintain --name kernel --dry-run -o name "+fixture.Node(0).Name))
 }
 
 func TestCommandRejectsAFormatThatItLacks(t *testing.T) {

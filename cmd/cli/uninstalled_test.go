@@ -30,7 +30,7 @@ func newEmptyCluster() *fake.ClientBuilder {
 }
 
 func TestCommandsSayThatNothingIsInstalled(t *testing.T) {
-	vm := &fixture.ControlPlane("cp1").Machines[0]
+	vm := &fixture.ControlPlane("cp1").VMs[0]
 	for line, c := range map[string]struct {
 		objects  []client.Object
 		exitCode int
@@ -42,7 +42,7 @@ func TestCommandsSayThatNothingIsInstalled(t *testing.T) {
 		"console vm/prod-0":  {[]client.Object{vm}, cmdutil.ExitFailure},
 		"ui --no-browser":    {nil, cmdutil.ExitFailure},
 		"status":             {nil, cmdutil.ExitOK},
-		"check-drain host-0": {[]client.Object{fixture.Host(0)}, cmdutil.ExitOK},
+		"check-drain host-0": {[]client.Object{fixture.Node(0)}, cmdutil.ExitOK},
 	} {
 		t.Run(line, func(t *testing.T) {
 			cluster := newEmptyCluster().WithObjects(c.objects...)

@@ -23,7 +23,7 @@ import (
 
 // The simulator has KubeVirt's kinds, and lacks those of the controller.
 func TestKindWithoutDiscoveryFailsAsItWouldWithDiscovery(t *testing.T) {
-	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: "nobody", Token: "of-nobody", Rights: []sim.Permission{}}}})
+	cluster, err := sim.Start(t.Context(), sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: "nobody", Token: "of-nobody", Permissions: []sim.Permission{}}}})
 	require.NoError(t, err)
 	defer cluster.Close()
 	key := client.ObjectKey{Namespace: "cp1", Name: "absent"}

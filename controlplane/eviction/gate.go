@@ -102,7 +102,7 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	d := Decision{Group: quorum.Observe(objects, now)}
 	// A member that has left etcd is always free to go, but its PDB does not know that.
 	d.Member = d.Group.First(func(m *quorum.Member) bool {
-		return m.Instance == vmi && (m.MayVote() || m.Phase == v1alpha1.MemberLeaving)
+		return m.VMIUID == vmi && (m.MayVote() || m.Phase == v1alpha1.MemberLeaving)
 	})
 	if d.Member == nil {
 		return d, nil
@@ -110,14 +110,14 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 
 	// A drain's first eviction can arrive before its cordon is in the cache.
 	var node corev1.Node
-	if err := r.Get(ctx, client.ObjectKey{Name: d.Member.Host}, &node); client.IgnoreNotFound(err) != nil {
+	if err := r.Get(ctx, client.ObjectKey{Name: d.Member.Node}, &node); client.IgnoreNotFound(err) != nil {
 		return Decision{}, fmt.Errorf("failed to read node: %w", err)
 	}
-	drains := quorum.Drains{Hosts: objects.Hosts}
-	drains.Hosts[d.Member.Host] = &node
-	d.Cordoned = drains.Hosts.Cordoned(d.Member.Host)
+	drains := quorum.Drains{Nodes: objects.Nodes}
+	drains.Nodes[d.Member.Node] = &node
+	d.Cordoned = drains.Nodes.Cordoned(d.Member.Node)
 	if d.Cordoned {
-		drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Hosts)
+		drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Nodes)
 		if err != nil {
 			return Decision{}, err
 		}
@@ -149,11 +149,11 @@ func (d Decision) message(drains quorum.Drains, now time.Time) string {
 // Evict takes down a member that the caller has found free to go. A denial is a TooManyRequests error.
 func (g Gate) Evict(ctx context.Context, core rest.Interface, group *quorum.Group, m *quorum.Member) error {
 	// Outside its namespaces, the controller may not delete pods.
-	if group.OutOfScope || !group.BudgetBlocks(m) {
+	if group.OutOfScope || !group.PDBBlocks(m) {
 		return hosting.Evict(ctx, core, m.Pod) // the guard admits it
 	}
 	// The PDB would deny an eviction. The guard does not see our deletions, so this one needs an admission of its own.
-	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.Instance)
+	d, err := g.Admit(ctx, client.ObjectKey{Namespace: group.Namespace, Name: group.Name}, m.VMIUID)
 	if err != nil || d.Member == nil {
 		return err
 	}

@@ -43,7 +43,7 @@ func (r liveMembers) List(ctx context.Context, list client.ObjectList, options .
 }
 
 // othersOnCordonedNodes returns the cached control planes, except own, that have a VMI on a cordoned node.
-func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, hosts quorum.Hosts) (groups []*quorum.Group, err error) {
+func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, hosts quorum.Nodes) (groups []*quorum.Group, err error) {
 	var vmis kubevirtv1.VirtualMachineInstanceList
 	if err := g.Client.List(ctx, &vmis, skipUncordoned(hosts), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("failed to list VMIs: %w", err)
@@ -73,7 +73,7 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 
 // skipUncordoned leaves out the VMIs that KubeVirt has labelled with an uncordoned node, because a list copies each
 // item. A VMI without the label is listed.
-func skipUncordoned(hosts quorum.Hosts) client.ListOption {
+func skipUncordoned(hosts quorum.Nodes) client.ListOption {
 	uncordoned := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Cordoned)
 	elsewhere, err := labels.NewRequirement(kubevirtv1.NodeNameLabel, selection.NotIn, uncordoned)
 	if err != nil { // all nodes are cordoned, or a name is too long for a label

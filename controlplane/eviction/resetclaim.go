@@ -35,7 +35,7 @@ func (d Decision) markClaimed(now time.Time) {
 	}
 	claimed := record.ClaimedVMI(holder.VM.Annotations[markers.ResetClaim], now)
 	for _, m := range d.Group.Members {
-		if m != d.Member && m.MayVote() && string(m.Instance) == claimed {
+		if m != d.Member && m.MayVote() && string(m.VMIUID) == claimed {
 			m.Evicting = true
 		}
 	}
@@ -51,7 +51,7 @@ func (g Gate) writeClaim(ctx context.Context, d Decision) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	claim := record.ResetClaim(string(d.Member.Instance), g.Now().Add(quorum.AdmissionTTL))
+	claim := record.ResetClaim(string(d.Member.VMIUID), g.Now().Add(quorum.AdmissionTTL))
 	err := hosting.Change(ctx, g.Client, holder.VM, func(vm *kubevirtv1.VirtualMachine) { vm.Annotations[markers.ResetClaim] = claim })
 	if apierrors.IsConflict(err) {
 		return err

@@ -37,7 +37,7 @@ func TestDeletionIsRefusedWhileProtectedOrInUse(t *testing.T) {
 		existing         client.Object
 		refusal          string
 	}{
-		"malformed":              {crds, "{", fixture.Host(0), "try again"},
+		"malformed":              {crds, "{", fixture.Node(0), "try again"},
 		"namespace, protected":   {"namespaces", site, protectedPlane, "VirtualizedControlPlane prod has spec.deletionProtection"},
 		"namespace, unprotected": {"namespaces", site, fixture.ControlPlane("cp1").Plane, ""},
 		"another namespace":      {"namespaces", `{"metadata": {"name": "cp2"}}`, protectedPlane, ""},

@@ -162,7 +162,7 @@ func (g *guard) isDraining(ctx context.Context, host string) bool {
 	if err := g.gate.Live.Get(ctx, client.ObjectKey{Name: host}, node); client.IgnoreNotFound(err) != nil {
 		node = g.cachedNode(ctx, host)
 	}
-	hosts := quorum.Hosts{host: node}
+	hosts := quorum.Nodes{host: node}
 	return hosts.Cordoned(host) && hosts.Ready(host)
 }
 
@@ -192,7 +192,7 @@ func bypassesPDB(d eviction.Decision) bool {
 	if !d.Cordoned || d.Group.OutOfScope {
 		return false
 	}
-	return d.Member.Override != nil || d.Group.BudgetBlocks(d.Member)
+	return d.Member.Override != nil || d.Group.PDBBlocks(d.Member)
 }
 
 func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, dryRun bool) (eviction.Decision, error) {

@@ -38,7 +38,7 @@ type testCluster struct {
 
 func newCluster(t *testing.T, planes ...*quorum.Objects) *testCluster {
 	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme())
-	for _, node := range planes[0].Hosts {
+	for _, node := range planes[0].Nodes {
 		builder.WithObjects(node)
 	}
 	for _, o := range planes {
@@ -115,10 +115,10 @@ func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			east := fixture.ControlPlane("cp1")
 			for _, host := range tc.cordoned {
-				east.Hosts[host].Spec.Unschedulable = true
+				east.Nodes[host].Spec.Unschedulable = true
 			}
-			for i := range east.Instances {
-				if vmi := &east.Instances[i]; tc.hasNodeLabels {
+			for i := range east.VMIs {
+				if vmi := &east.VMIs[i]; tc.hasNodeLabels {
 					vmi.Labels = labels.Merge(vmi.Labels, labels.Set{kubevirtv1.NodeNameLabel: vmi.Status.NodeName})
 				}
 			}
@@ -132,7 +132,7 @@ func TestOneNodeHasTheTurnAcrossControlPlanes(t *testing.T) {
 
 func TestGuardDeniesEvictionOfAMemberThatWouldReinstall(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	next := &o.Machines[0].Spec.Template.Spec
+	next := &o.VMs[0].Spec.Template.Spec
 	next.Domain.Devices.Disks[0].BootOrder = new(uint(3))
 	iso := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}
 	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
@@ -141,9 +141,9 @@ func TestGuardDeniesEvictionOfAMemberThatWouldReinstall(t *testing.T) {
 
 func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Plane.Status.Members, o.Hosts["host-0"].Spec.Unschedulable = nil, true
+	o.Plane.Status.Members, o.Nodes["host-0"].Spec.Unschedulable = nil, true
 	for i := range 3 {
-		o.Instances[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
+		o.VMIs[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
 	}
 	c := newCluster(t, o)
 	require.Empty(t, c.review("cp1/prod-1", "{}"))
@@ -157,9 +157,9 @@ func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
 
 func TestDrainBypassesTheRaisedPDBOnlyForAMemberThatMayGo(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Budgets[0].Spec.MinAvailable.IntVal = 3
+	o.PDBs[0].Spec.MinAvailable.IntVal = 3
 	o.Claims["prod-1-root"].DeletionTimestamp, o.Claims["prod-1-root"].Finalizers = new(metav1.NewTime(fixture.Started)), []string{"test/in-use"}
-	o.Hosts["host-0"].Spec.Unschedulable, o.Hosts["host-1"].Spec.Unschedulable = true, true
+	o.Nodes["host-0"].Spec.Unschedulable, o.Nodes["host-1"].Spec.Unschedulable = true, true
 	c := newCluster(t, o)
 	require.Contains(t, c.review("cp1/prod-1", "{}"), "is being deleted")
 	require.True(t, c.hasPod("prod-1"))
@@ -176,9 +176,9 @@ func TestGuardSeesAReplacementThatItsCacheLacks(t *testing.T) {
 
 func TestDrainBypassesThePDBForAMemberThatHasLeftEtcd(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Plane.Spec.Replicas, o.Hosts["host-2"].Spec.Unschedulable = 1, true
-	o.Machines[2].Annotations = map[string]string{markers.LeftEtcd: "true"}
-	o.Instances[0].Status.Conditions, o.Launchers[0].Status.Conditions = nil, nil // that keeps the member from being deleted
+	o.Plane.Spec.Replicas, o.Nodes["host-2"].Spec.Unschedulable = 1, true
+	o.VMs[2].Annotations = map[string]string{markers.LeftEtcd: "true"}
+	o.VMIs[0].Status.Conditions, o.Launchers[0].Status.Conditions = nil, nil // that keeps the member from being deleted
 	c := newCluster(t, o)
 	require.Empty(t, c.review("cp1/prod-2", "{}"))
 	require.False(t, c.hasPod("prod-2"))
@@ -188,9 +188,9 @@ func TestDrainBypassesThePDBForAMemberThatHasLeftEtcd(t *testing.T) {
 func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 	planes := []*quorum.Objects{fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2")}
 	for _, o := range planes {
-		o.Instances[2].Status.Conditions = nil
+		o.VMIs[2].Status.Conditions = nil
 	}
-	planes[0].Hosts["host-0"].Annotations = map[string]string{
+	planes[0].Nodes["host-0"].Annotations = map[string]string{
 		markers.Override: `{"controlPlanes": ["cp1/prod"], "user": "admin", "reason": "kernel\nupdate", "until": "2026-01-01T03:00:00Z"}`,
 	}
 	c := newCluster(t, planes...)
@@ -206,19 +206,19 @@ func TestOverrideAppliesToItsNodeAndControlPlaneUntilItExpires(t *testing.T) {
 
 func TestDrainThatCannotFinishEvictsNoNeighbour(t *testing.T) {
 	for want, block := range map[string]func(*quorum.Objects){
-		"it would stay off":  func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure) },
-		"no member to spare": func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] },
-		"can never be met":   func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable = nil },
+		"it would stay off":  func(o *quorum.Objects) { o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure) },
+		"no member to spare": func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.VMs = 1, o.VMs[:1] },
+		"can never be met":   func(o *quorum.Objects) { o.PDBs[0].Spec.MinAvailable = nil },
 		"is not connected":   func(o *quorum.Objects) { o.Plane.Spec.AcceptedRules = nil },
 		"tolerates a cordon": func(o *quorum.Objects) { o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Operator: "Exists"}} },
 		"is installing": func(o *quorum.Objects) {
-			o.Plane.Spec.Health.InstallTimeout, o.Plane.Status.Members[0].Installed, o.Instances[0].Status.Conditions = "3h", false, nil
+			o.Plane.Spec.Health.InstallTimeout, o.Plane.Status.Members[0].Installed, o.VMIs[0].Status.Conditions = "3h", false, nil
 		},
 	} {
 		tenant := fixture.ControlPlane("cp1")
 		block(tenant)
 		require.Empty(t, newCluster(t, tenant, fixture.ControlPlane("cp2")).review("cp2/prod-0", "{}"), "%s, without a drain", want)
-		tenant.Hosts["host-0"].Spec.Unschedulable = true
+		tenant.Nodes["host-0"].Spec.Unschedulable = true
 		c := newCluster(t, tenant, fixture.ControlPlane("cp2"))
 		require.Contains(t, c.review("cp1/prod-0", "{}"), want)
 		require.Regexp(t, "^the drain of host-0 waits for its turn: in namespace cp1, .*"+want, c.review("cp2/prod-0", "{}"))
@@ -227,9 +227,9 @@ func TestDrainThatCannotFinishEvictsNoNeighbour(t *testing.T) {
 
 func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	for i := range o.Machines {
-		o.Machines[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
-		node := o.Hosts[o.Instances[i].Status.NodeName]
+	for i := range o.VMs {
+		o.VMs[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+		node := o.Nodes[o.VMIs[i].Status.NodeName]
 		node.Spec.Unschedulable = true
 		node.Annotations = map[string]string{markers.ControlPlaneOverrides: `[{"controlPlanes": ["cp1/prod"], "reason": "upgrade", "until": "2026-01-01T03:00:00Z"}]`}
 	}
@@ -243,13 +243,13 @@ func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
 
 func TestDrainDoesNotFinishBeforeALatecomerHasLeft(t *testing.T) {
 	late := fixture.ControlPlane("cp1")
-	late.Hosts["host-0"].Spec.Unschedulable = true
+	late.Nodes["host-0"].Spec.Unschedulable = true
 	late.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
 	c := newCluster(t, late, fixture.ControlPlane("cp2"))
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "member prod-0 of cp1/prod has started on host-0 during its drain, and must leave first")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))
 
-	late.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2026-01-01T03:00:00Z"}`}
+	late.Nodes["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2026-01-01T03:00:00Z"}`}
 	require.Empty(t, newCluster(t, late, fixture.ControlPlane("cp2")).review("cp2/prod-0", "{}"))
 }
 
@@ -289,9 +289,9 @@ func TestEveryReplicaIsTrustedThroughARenewal(t *testing.T) {
 
 func TestMembershipComesFromTheVM(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	for i := range o.Machines {
-		o.Machines[i].Status.Created = true
-		o.Instances[i].Labels = nil
+	for i := range o.VMs {
+		o.VMs[i].Status.Created = true
+		o.VMIs[i].Labels = nil
 		delete(o.Launchers[i].Labels, markers.Cluster)
 	}
 	c := newCluster(t, o)
@@ -302,8 +302,8 @@ func TestMembershipComesFromTheVM(t *testing.T) {
 func TestRefusedEvictionLeavesAnEventThatDoesNotChangeWithTime(t *testing.T) {
 	for _, isManaged := range []bool{true, false} {
 		o := fixture.ControlPlane("cp1")
-		o.Machines[0].Annotations[markers.Guard] = "true"
-		o.Instances[0].Status.Phase = kubevirtv1.Scheduled
+		o.VMs[0].Annotations[markers.Guard] = "true"
+		o.VMIs[0].Status.Phase = kubevirtv1.Scheduled
 		c := newCluster(t, o)
 		if !isManaged {
 			require.NoError(t, c.Delete(t.Context(), o.Plane))
@@ -323,8 +323,8 @@ func TestRefusedEvictionLeavesAnEventThatDoesNotChangeWithTime(t *testing.T) {
 
 func TestEventOfARefusalDescribesNoOtherTenant(t *testing.T) {
 	own, other := fixture.ControlPlane("cp1"), fixture.ControlPlane("cp2")
-	own.Hosts["host-0"].Spec.Unschedulable = true
-	other.Instances[2].Status.Conditions = nil
+	own.Nodes["host-0"].Spec.Unschedulable = true
+	other.VMIs[2].Status.Conditions = nil
 	c := newCluster(t, own, other)
 	require.Contains(t, c.review("cp1/prod-0", "{}"), "cp2")
 	event := <-c.recorder.Events

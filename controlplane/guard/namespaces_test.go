@@ -20,27 +20,27 @@ func TestGuardTrustsNothingStaleAndDeletesNoPodOutsideItsNamespaces(t *testing.T
 		refusal string
 	}{
 		"healthy":                {func(*quorum.Objects) {}, ""},
-		"another member is down": {func(o *quorum.Objects) { o.Instances[2].Status.Conditions = nil }, "prod-2 of prod is unhealthy"},
+		"another member is down": {func(o *quorum.Objects) { o.VMIs[2].Status.Conditions = nil }, "prod-2 of prod is unhealthy"},
 		"a verdict from before the limit": {func(o *quorum.Objects) {
 			o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
-			for i := range o.Machines {
-				o.Machines[i].Annotations[markers.TargetHealth] = `{"v": 1, "instance": "` + string(o.Instances[i].UID) + `"}`
+			for i := range o.VMs {
+				o.VMs[i].Annotations[markers.TargetHealth] = `{"v": 1, "instance": "` + string(o.VMIs[i].UID) + `"}`
 			}
 		}, "its target cluster is not checked: the controller is limited to other namespaces"},
 		"a status from before the installation": {func(o *quorum.Objects) {
 			o.Plane.Status.Members = nil
-			for i := range o.Instances {
-				o.Instances[i].Status.Conditions = nil
+			for i := range o.VMIs {
+				o.VMIs[i].Status.Conditions = nil
 			}
 		}, "its installation may have finished unrecorded"},
 		"an override": {func(o *quorum.Objects) {
-			o.Instances[2].Status.Conditions = nil
-			o.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2026-01-01T03:00:00Z"}`}
+			o.VMIs[2].Status.Conditions = nil
+			o.Nodes["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2026-01-01T03:00:00Z"}`}
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := fixture.ControlPlane("cp1")
-			o.Hosts["host-0"].Spec.Unschedulable = true
+			o.Nodes["host-0"].Spec.Unschedulable = true
 			c.edit(o)
 			cluster := newCluster(t, o)
 			lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ours", Name: markers.TargetHealthLease}}

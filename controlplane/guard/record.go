@@ -42,8 +42,8 @@ func (g *guard) recordRefusal(ctx context.Context, d eviction.Decision) {
 	// The Event is in a tenant's namespace, and must not describe another tenant's control plane.
 	if p.Cause == problem.AwaitingTurn || p.Cause == problem.StartedDuringDrain {
 		p.Detail = "the drain waits for another member on that node"
-		p.Remedy = "see `kubevirt-redfish check-drain " + d.Member.Host + "`"
+		p.Remedy = "see `kubevirt-redfish check-drain " + d.Member.Node + "`"
 	}
-	message := fmt.Sprintf("refused to evict %s from %s (%s): %s", d.Member.Name, d.Member.Host, p.Cause, p)
+	message := fmt.Sprintf("refused to evict %s from %s (%s): %s", d.Member.Name, d.Member.Node, p.Cause, p)
 	hosting.RecordEvent(g.recorder, subject, corev1.Event{Type: corev1.EventTypeWarning, Reason: "EvictionRefused", Message: message})
 }

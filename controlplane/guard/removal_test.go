@@ -33,8 +33,8 @@ func (c *testCluster) reviewDeletion(cache client.Client) string {
 // degradedDrain has prod-2 unhealthy and the node of prod-0 cordoned.
 func degradedDrain(edit func(*quorum.Objects)) *quorum.Objects {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[2].Status.Conditions = nil
-	o.Hosts["host-0"].Spec.Unschedulable = true
+	o.VMIs[2].Status.Conditions = nil
+	o.Nodes["host-0"].Spec.Unschedulable = true
 	edit(o)
 	return o
 }
@@ -42,7 +42,7 @@ func degradedDrain(edit func(*quorum.Objects)) *quorum.Objects {
 func unchanged(*quorum.Objects) {}
 
 func overrideHost0(o *quorum.Objects) {
-	o.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
+	o.Nodes["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
 }
 
 func TestPodDeletionIsGuardedOnlyDuringADrain(t *testing.T) {
@@ -50,12 +50,12 @@ func TestPodDeletionIsGuardedOnlyDuringADrain(t *testing.T) {
 	require.Regexp(t, "^on a cordoned node, .* eviction: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
 
 	for name, edit := range map[string]func(*quorum.Objects){
-		"not cordoned": func(o *quorum.Objects) { o.Hosts["host-0"].Spec.Unschedulable = false },
-		"lost node":    func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil },
-		"deleted node": func(o *quorum.Objects) { delete(o.Hosts, "host-0") },
-		"powered off":  func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+		"not cordoned": func(o *quorum.Objects) { o.Nodes["host-0"].Spec.Unschedulable = false },
+		"lost node":    func(o *quorum.Objects) { o.Nodes["host-0"].Status.Conditions = nil },
+		"deleted node": func(o *quorum.Objects) { delete(o.Nodes, "host-0") },
+		"powered off":  func(o *quorum.Objects) { o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
 		"deleted VMI": func(o *quorum.Objects) {
-			o.Instances[0].DeletionTimestamp, o.Instances[0].Finalizers = new(metav1.Now()), []string{"a"}
+			o.VMIs[0].DeletionTimestamp, o.VMIs[0].Finalizers = new(metav1.Now()), []string{"a"}
 		},
 	} {
 		current := newCluster(t, degradedDrain(edit))
@@ -71,13 +71,13 @@ func TestOverrideAllowsAPodDeletion(t *testing.T) {
 }
 
 func TestPodDeletionSeesACordonThatTheCacheLacks(t *testing.T) {
-	cache := newCluster(t, degradedDrain(func(o *quorum.Objects) { o.Hosts["host-0"].Spec = corev1.NodeSpec{} }))
+	cache := newCluster(t, degradedDrain(func(o *quorum.Objects) { o.Nodes["host-0"].Spec = corev1.NodeSpec{} }))
 	require.Contains(t, newCluster(t, degradedDrain(unchanged)).reviewDeletion(cache), "prod-2 of prod is unhealthy")
 }
 
 func TestAllowedPodDeletionBlocksAConcurrentEviction(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Hosts["host-0"].Spec.Unschedulable = true
+	o.Nodes["host-0"].Spec.Unschedulable = true
 	c := newCluster(t, o)
 	require.Empty(t, c.reviewDeletion(c))
 	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
@@ -97,14 +97,14 @@ func TestOverrideWorksWhileTheGuardCannotRecordEvictions(t *testing.T) {
 var notRunning = map[string]func(*quorum.Objects){
 	"pod without a node": func(o *quorum.Objects) {
 		o.Launchers[0].Spec.NodeName = ""
-		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
 	},
 	"VMI without a node": func(o *quorum.Objects) {
-		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
 	},
-	"scheduled VMI": func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Scheduled },
-	"no VMI":        func(o *quorum.Objects) { o.Instances = o.Instances[1:] },
-	"halted VM":     func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+	"scheduled VMI": func(o *quorum.Objects) { o.VMIs[0].Status.Phase = kubevirtv1.Scheduled },
+	"no VMI":        func(o *quorum.Objects) { o.VMIs = o.VMIs[1:] },
+	"halted VM":     func(o *quorum.Objects) { o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
 }
 
 func TestMemberIsGuardedBeforeTheCacheShowsThatItRuns(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 func newProtectedCluster(t *testing.T) *testCluster {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
-	for i := range o.Machines {
-		o.Machines[i].Annotations[markers.ResetProtection] = "Warn"
+	for i := range o.VMs {
+		o.VMs[i].Annotations[markers.ResetProtection] = "Warn"
 	}
 	return newCluster(t, o)
 }

@@ -42,12 +42,12 @@ func TestVolumesAreReadOnlyIfAVMHasAnISOOrLacksANode(t *testing.T) {
 		"forbidden":    {iso: "local", err: errForbidden},
 	} {
 		o, gets := fixture.ControlPlane(prod.Namespace), 0
-		if spec := &o.Machines[0].Spec.Template.Spec; c.iso != "" {
+		if spec := &o.VMs[0].Spec.Template.Spec; c.iso != "" {
 			spec.Domain.Devices.Disks = append(spec.Domain.Devices.Disks, kubevirtv1.Disk{Name: "iso", DiskDevice: kubevirtv1.DiskDevice{CDRom: &kubevirtv1.CDRomTarget{}}})
 			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: "iso", VolumeSource: kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: c.iso}}})
 		}
 		if c.isPending {
-			o.Instances[0].Status.NodeName = ""
+			o.VMIs[0].Status.NodeName = ""
 		}
 		o.Claims = nil
 		reader := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(fixture.Namespaced(o)...).

@@ -57,7 +57,7 @@ func (all members) planeOf(vmi *kubevirtv1.VirtualMachineInstance) client.Object
 // addUnlabelled adds the members' VMIs and pods that lack the control plane's label, as they do if the VM got it while
 // running. It makes no call if all have been found.
 func addUnlabelled(ctx context.Context, r client.Reader, o *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) error {
-	if err := addUnlabelledVMIs(ctx, r, o, membersOf(o.Machines, planes)); err != nil {
+	if err := addUnlabelledVMIs(ctx, r, o, membersOf(o.VMs, planes)); err != nil {
 		return err
 	}
 	return addUnlabelledPods(ctx, r, o)
@@ -65,8 +65,8 @@ func addUnlabelled(ctx context.Context, r client.Reader, o *quorum.Objects, plan
 
 func addUnlabelledVMIs(ctx context.Context, r client.Reader, o *quorum.Objects, wanted members) error {
 	maps.DeleteFunc(wanted, func(_ client.ObjectKey, m membership) bool { return !m.mayHaveVMI })
-	for i := range o.Instances {
-		delete(wanted, client.ObjectKeyFromObject(&o.Instances[i]))
+	for i := range o.VMIs {
+		delete(wanted, client.ObjectKeyFromObject(&o.VMIs[i]))
 	}
 	if len(wanted) == 0 {
 		return nil
@@ -77,7 +77,7 @@ func addUnlabelledVMIs(ctx context.Context, r client.Reader, o *quorum.Objects, 
 	}
 	for i := range vmis.Items {
 		if wanted.planeOf(&vmis.Items[i]) != (client.ObjectKey{}) {
-			o.Instances = append(o.Instances, vmis.Items[i])
+			o.VMIs = append(o.VMIs, vmis.Items[i])
 		}
 	}
 	return nil
@@ -85,8 +85,8 @@ func addUnlabelledVMIs(ctx context.Context, r client.Reader, o *quorum.Objects, 
 
 func addUnlabelledPods(ctx context.Context, r client.Reader, o *quorum.Objects) error {
 	wanted := map[types.UID]bool{}
-	for i := range o.Instances {
-		if vmi := &o.Instances[i]; !vmi.IsFinal() {
+	for i := range o.VMIs {
+		if vmi := &o.VMIs[i]; !vmi.IsFinal() {
 			wanted[vmi.UID] = true
 		}
 	}

@@ -23,7 +23,7 @@ func observeEveryWay(t *testing.T, o *quorum.Objects, funcs interceptor.Funcs) [
 	t.Helper()
 	now := fixture.Started.Add(time.Hour)
 	reader := fake.NewClientBuilder().WithScheme(Scheme()).WithObjects(fixture.Namespaced(o)...).
-		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2)).WithInterceptorFuncs(funcs).Build()
+		WithObjects(fixture.Node(0), fixture.Node(1), fixture.Node(2)).WithInterceptorFuncs(funcs).Build()
 	objects, err := Read(t.Context(), reader, prod)
 	require.NoError(t, err)
 	all, _, err := Groups(t.Context(), reader, now)
@@ -36,18 +36,18 @@ func observeEveryWay(t *testing.T, o *quorum.Objects, funcs interceptor.Funcs) [
 func TestVMIsAndPodsAreFoundWithoutTheirLabel(t *testing.T) {
 	for name, edit := range map[string]func(*quorum.Objects){
 		"labelled while running": func(o *quorum.Objects) {
-			delete(o.Instances[0].Labels, markers.Cluster)
+			delete(o.VMIs[0].Labels, markers.Cluster)
 			delete(o.Launchers[0].Labels, markers.Cluster)
 		},
 		"pod lost its label":        func(o *quorum.Objects) { delete(o.Launchers[0].Labels, markers.Cluster) },
-		"VMI has its earlier label": func(o *quorum.Objects) { o.Instances[0].Labels[markers.Cluster] = "earlier" },
+		"VMI has its earlier label": func(o *quorum.Objects) { o.VMIs[0].Labels[markers.Cluster] = "earlier" },
 	} {
 		o := fixture.ControlPlane(prod.Namespace)
-		o.Machines[0].Status.Created = true
+		o.VMs[0].Status.Created = true
 		edit(o)
 		for _, g := range observeEveryWay(t, o, interceptor.Funcs{}) {
 			require.Len(t, g.Members, 3, name)
-			require.Equal(t, "host-0", g.Members[0].Host, name)
+			require.Equal(t, "host-0", g.Members[0].Node, name)
 			require.True(t, g.Members[0].Healthy(), name)
 		}
 	}
@@ -60,13 +60,13 @@ func TestMemberIsNotRestartedWithoutEvidenceThatItComesBack(t *testing.T) {
 			o.Claims[root].DeletionTimestamp, o.Claims[root].Finalizers = &metav1.Time{Time: fixture.Started}, []string{"kubernetes.io/pvc-protection"}
 		},
 		"prod-0-root does not exist":                          func(o *quorum.Objects) { delete(o.Claims, root) },
-		"needs PersistentVolumeClaim typo":                    func(o *quorum.Objects) { o.Machines[0].Spec.Template.Spec.Volumes[0].DataVolume.Name = "typo" },
-		"no longer has the PersistentVolumeClaim prod-0-root": func(o *quorum.Objects) { o.Machines[0].Spec.Template.Spec.Volumes = nil },
+		"needs PersistentVolumeClaim typo":                    func(o *quorum.Objects) { o.VMs[0].Spec.Template.Spec.Volumes[0].DataVolume.Name = "typo" },
+		"no longer has the PersistentVolumeClaim prod-0-root": func(o *quorum.Objects) { o.VMs[0].Spec.Template.Spec.Volumes = nil },
 		"no VM with the label vcp-cluster=prod": func(o *quorum.Objects) {
-			delete(o.Machines[0].Labels, markers.Cluster)
-			delete(o.Instances[0].Labels, markers.Cluster)
-			o.Instances[0].OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(&o.Machines[0], kubevirtv1.VirtualMachineGroupVersionKind)}
-			o.Plane.Status.Members[0].VM = o.Machines[0].UID
+			delete(o.VMs[0].Labels, markers.Cluster)
+			delete(o.VMIs[0].Labels, markers.Cluster)
+			o.VMIs[0].OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(&o.VMs[0], kubevirtv1.VirtualMachineGroupVersionKind)}
+			o.Plane.Status.Members[0].VM = o.VMs[0].UID
 		},
 	} {
 		o := fixture.ControlPlane(prod.Namespace)

@@ -22,11 +22,11 @@ func GroupsIn(ctx context.Context, r client.Reader, namespace string, now time.T
 		return nil, err
 	}
 	ready := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}}
-	hosts := quorum.Hosts{}
+	hosts := quorum.Nodes{}
 	for _, o := range byKey {
-		o.Hosts = hosts
-		for i := range o.Instances {
-			hosts[o.Instances[i].Status.NodeName] = ready // Observe would report members without a node as lost
+		o.Nodes = hosts
+		for i := range o.VMIs {
+			hosts[o.VMIs[i].Status.NodeName] = ready // Observe would report members without a node as lost
 		}
 	}
 	for _, o := range byKey {
@@ -48,10 +48,10 @@ func LimitToRecorded(g *quorum.Group, plane *v1alpha1.VirtualizedControlPlane) {
 
 // recordedStatus returns what the controller last recorded about the member's current VMI, or nil.
 func recordedStatus(plane *v1alpha1.VirtualizedControlPlane, m *quorum.Member) *v1alpha1.MemberStatus {
-	if plane == nil || m.Instance == "" {
+	if plane == nil || m.VMIUID == "" {
 		return nil
 	}
-	if i := slices.IndexFunc(plane.Status.Members, func(s v1alpha1.MemberStatus) bool { return s.Instance == m.Instance }); i >= 0 {
+	if i := slices.IndexFunc(plane.Status.Members, func(s v1alpha1.MemberStatus) bool { return s.Instance == m.VMIUID }); i >= 0 {
 		return &plane.Status.Members[i]
 	}
 	return nil

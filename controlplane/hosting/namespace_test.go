@@ -18,11 +18,11 @@ import (
 
 func TestNamespaceViewIsNoHealthierThanEitherSource(t *testing.T) {
 	record := func(o *quorum.Objects, phase v1alpha1.MemberPhase) {
-		o.Plane.Status.Members[0].Instance, o.Plane.Status.Members[0].Phase = o.Instances[0].UID, phase
+		o.Plane.Status.Members[0].Instance, o.Plane.Status.Members[0].Phase = o.VMIs[0].UID, phase
 	}
 	connect := func(o *quorum.Objects) {
 		o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "target"}
-		o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q}`, o.Instances[0].UID)
+		o.VMs[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q}`, o.VMIs[0].UID)
 	}
 	scheme := Scheme()
 	for name, c := range map[string]struct {

@@ -21,13 +21,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
 
-// Hosts reads all nodes.
-func Hosts(ctx context.Context, r client.Reader) (quorum.Hosts, error) {
+// Nodes reads all nodes.
+func Nodes(ctx context.Context, r client.Reader) (quorum.Nodes, error) {
 	var nodes corev1.NodeList
 	if err := r.List(ctx, &nodes, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("failed to list nodes: %w", err)
 	}
-	hosts := make(quorum.Hosts, len(nodes.Items))
+	hosts := make(quorum.Nodes, len(nodes.Items))
 	for i := range nodes.Items {
 		hosts[nodes.Items[i].Name] = &nodes.Items[i]
 	}
@@ -45,7 +45,7 @@ func Read(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.O
 
 // ReadEach is [Read] for several control planes. It reads nodes and Leases once, and the results share their Hosts.
 func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([]*quorum.Objects, error) {
-	hosts, err := Hosts(ctx, r)
+	hosts, err := Nodes(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([
 		return nil, err
 	}
 	for i, key := range keys {
-		all[i].Hosts = hosts
+		all[i].Nodes = hosts
 		all[i].VerdictsExpire = expiryOf(leases, key)
 		all[i].OutOfScope = leases.Excludes(key.Namespace)
 	}
@@ -112,10 +112,10 @@ func listSteps(ctx context.Context, r client.Reader, o *quorum.Objects, selector
 		}
 	}
 	return []func() error{
-		step(&vms, func() { o.Machines = vms.Items }, selector),
-		step(&vmis, func() { o.Instances = vmis.Items }, selector),
+		step(&vms, func() { o.VMs = vms.Items }, selector),
+		step(&vmis, func() { o.VMIs = vmis.Items }, selector),
 		step(&pods, func() { o.Launchers = pods.Items }, selector),
-		step(&pdbs, func() { o.Budgets = pdbs.Items }),
+		step(&pdbs, func() { o.PDBs = pdbs.Items }),
 	}
 }
 
@@ -131,15 +131,15 @@ func listPlanes(ctx context.Context, r client.Reader, namespace string) ([]v1alp
 // Groups returns all control planes, sorted by namespace and name, and all nodes. It lists all kinds at once, and VMIs and
 // pods again if one lacks the label.
 // Without the CRDs it returns only unmanaged control planes.
-func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Hosts, error) {
+func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Group, quorum.Nodes, error) {
 	var (
-		hosts   quorum.Hosts
+		hosts   quorum.Nodes
 		byKey   map[client.ObjectKey]*quorum.Objects
 		volumes map[string]*corev1.PersistentVolume
 		leases  HealthLeases
 	)
 	err := parallel.Do(
-		func() (err error) { hosts, err = Hosts(ctx, r); return err },
+		func() (err error) { hosts, err = Nodes(ctx, r); return err },
 		func() (err error) { byKey, err = readEachPlane(ctx, r, ""); return err },
 		func() (err error) { volumes, err = listPinnedVolumes(ctx, r); return err },
 		func() (err error) { leases, err = readFreshness(ctx, r); return err },
@@ -149,7 +149,7 @@ func Groups(ctx context.Context, r client.Reader, now time.Time) ([]*quorum.Grou
 	}
 	var groups []*quorum.Group
 	for key, o := range byKey {
-		o.Hosts = hosts
+		o.Nodes = hosts
 		setPinnedVolumes(o, volumes)
 		o.VerdictsExpire = expiryOf(leases, key)
 		o.OutOfScope = leases.Excludes(key.Namespace)
@@ -190,30 +190,30 @@ func readEachPlane(ctx context.Context, r client.Reader, namespace string) (map[
 // splitByPlane assigns a VMI to the control plane of its VM, and a pod to that of its VMI.
 func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {
 	pdbs := map[string][]policyv1.PodDisruptionBudget{}
-	for _, b := range all.Budgets {
+	for _, b := range all.PDBs {
 		pdbs[b.Namespace] = append(pdbs[b.Namespace], b)
 	}
 	byKey := map[client.ObjectKey]*quorum.Objects{}
 	entry := func(key client.ObjectKey) *quorum.Objects {
 		if byKey[key] == nil {
-			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, Budgets: pdbs[key.Namespace]}
+			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, PDBs: pdbs[key.Namespace]}
 		}
 		return byKey[key]
 	}
 	for i := range planes {
 		entry(client.ObjectKeyFromObject(&planes[i])).Plane = &planes[i]
 	}
-	members := membersOf(all.Machines, planes)
-	for i := range all.Machines {
-		o := entry(KeyOf(&all.Machines[i]))
-		o.Machines = append(o.Machines, all.Machines[i])
+	members := membersOf(all.VMs, planes)
+	for i := range all.VMs {
+		o := entry(KeyOf(&all.VMs[i]))
+		o.VMs = append(o.VMs, all.VMs[i])
 	}
 	ofVMI := map[types.UID]client.ObjectKey{}
-	for i := range all.Instances {
-		vmi := &all.Instances[i]
+	for i := range all.VMIs {
+		vmi := &all.VMIs[i]
 		ofVMI[vmi.UID] = cmp.Or(members.planeOf(vmi), KeyOf(vmi))
 		o := entry(ofVMI[vmi.UID])
-		o.Instances = append(o.Instances, *vmi)
+		o.VMIs = append(o.VMIs, *vmi)
 	}
 	for i := range all.Launchers {
 		pod := &all.Launchers[i]

@@ -18,8 +18,8 @@ import (
 // readVolumeAffinity sets the node affinity of the volumes of one control plane. It reads nothing unless a VMI has no node
 // yet, or a VM has a claim in a CD-ROM drive.
 func readVolumeAffinity(ctx context.Context, r client.Reader, o *quorum.Objects) error {
-	lacksNode := slices.ContainsFunc(o.Instances, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Status.NodeName == "" })
-	if !lacksNode && !slices.ContainsFunc(o.Machines, hasClaimInDrive) {
+	lacksNode := slices.ContainsFunc(o.VMIs, func(vmi kubevirtv1.VirtualMachineInstance) bool { return vmi.Status.NodeName == "" })
+	if !lacksNode && !slices.ContainsFunc(o.VMs, hasClaimInDrive) {
 		return nil
 	}
 	for _, name := range usedClaims(o) {
@@ -85,15 +85,15 @@ func setVolumeAffinity(o *quorum.Objects, claim string, volume *corev1.Persisten
 
 // usedClaims returns the claims of the VMs' volumes and of the VMIs' EFI state.
 func usedClaims(o *quorum.Objects) (names []string) {
-	for i := range o.Machines {
-		if template := o.Machines[i].Spec.Template; template != nil {
+	for i := range o.VMs {
+		if template := o.VMs[i].Spec.Template; template != nil {
 			for _, volume := range template.Spec.Volumes {
 				names = append(names, vmpolicy.ClaimName(volume))
 			}
 		}
 	}
-	for i := range o.Instances {
-		names = append(names, vmpolicy.StateClaim(&o.Instances[i]))
+	for i := range o.VMIs {
+		names = append(names, vmpolicy.StateClaim(&o.VMIs[i]))
 	}
 	return slices.DeleteFunc(names, func(name string) bool { return !isName(name) })
 }

@@ -27,21 +27,21 @@ func (r *Reconciler) applyDecision(ctx context.Context, s *state, d decision, le
 	case removeFinalizer:
 		return hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, false)
 	case cordon:
-		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) {
+		err = hosting.Change(ctx, r.Client, s.Nodes[d.node], func(n *corev1.Node) {
 			n.Spec.Unschedulable = true
 			metav1.SetMetaDataAnnotation(&n.ObjectMeta, markers.CordonedBy, s.Name)
 			excludeFromRemediation(n, s.Name)
 		})
 	case uncordon:
-		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) {
+		err = hosting.Change(ctx, r.Client, s.Nodes[d.node], func(n *corev1.Node) {
 			n.Spec.Unschedulable = false
 			delete(n.Annotations, markers.CordonedBy)
 			restoreRemediation(n, s.Name)
 		})
 	case preventRemediation:
-		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) { excludeFromRemediation(n, s.Name) })
+		err = hosting.Change(ctx, r.Client, s.Nodes[d.node], func(n *corev1.Node) { excludeFromRemediation(n, s.Name) })
 	case allowRemediation:
-		err = hosting.Change(ctx, r.Client, s.Hosts[d.host], func(n *corev1.Node) { restoreRemediation(n, s.Name) })
+		err = hosting.Change(ctx, r.Client, s.Nodes[d.node], func(n *corev1.Node) { restoreRemediation(n, s.Name) })
 	case shutDown:
 		err = hosting.Delete(ctx, r.Client, d.member.VMI)
 	case evict:
@@ -83,7 +83,7 @@ func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
 func (r *Reconciler) requestEviction(ctx context.Context, d decision) error {
 	err := hosting.Evict(ctx, r.Core, d.pod)
 	isMembersOwnPod := d.member != nil && d.member.Pod != nil && d.member.Pod.UID == d.pod.UID
-	if apierrors.IsTooManyRequests(err) && isMembersOwnPod && d.group.BudgetBlocks(d.member) {
+	if apierrors.IsTooManyRequests(err) && isMembersOwnPod && d.group.PDBBlocks(d.member) {
 		return r.gate().Evict(ctx, r.Core, d.group, d.member)
 	}
 	return err

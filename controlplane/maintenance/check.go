@@ -16,7 +16,7 @@ import (
 // Cluster is a snapshot of the hosting cluster.
 type Cluster struct {
 	Groups []*quorum.Group
-	Hosts  quorum.Hosts
+	Nodes  quorum.Nodes
 	Others Others
 }
 
@@ -52,11 +52,11 @@ func checkPlane(g *quorum.Group, hosts []string, allowDowntime bool) problem.Pro
 }
 
 func (c *Cluster) checkNode(host string) problem.Problem {
-	if c.Hosts[host] == nil {
+	if c.Nodes[host] == nil {
 		return problem.New(problem.NodeNotFound, "node "+host+" not found", "")
 	}
-	if !c.Hosts.Ready(host) {
-		return problem.New(problem.NodeNotReady, host+" is not ready, so its pods cannot terminate", c.Hosts.FreeMembers(host))
+	if !c.Nodes.Ready(host) {
+		return problem.New(problem.NodeNotReady, host+" is not ready, so its pods cannot terminate", c.Nodes.FreeMembers(host))
 	}
 	return c.checkOtherOperator(host)
 }
@@ -64,17 +64,17 @@ func (c *Cluster) checkNode(host string) problem.Problem {
 // checkGroup returns why a control plane cannot spare the nodes.
 func checkGroup(g *quorum.Group, hosts []string, allowDowntime bool) problem.Problem {
 	isAffected := func(m *quorum.Member) bool {
-		return m.MayVote() && !m.Override.IsUnconditional() && slices.Contains(hosts, m.Host)
+		return m.MayVote() && !m.Override.IsUnconditional() && slices.Contains(hosts, m.Node)
 	}
 	first := g.First(isAffected)
 	if first == nil {
 		return problem.None
 	}
-	if second := g.First(func(m *quorum.Member) bool { return isAffected(m) && m.Host != first.Host }); second != nil {
+	if second := g.First(func(m *quorum.Member) bool { return isAffected(m) && m.Node != first.Node }); second != nil {
 		detail := fmt.Sprintf("%s and %s of %s would be down at once", first.Name, second.Name, g.Name)
 		return problem.New(problem.SeveralNodes, detail, "drain their nodes one at a time")
 	}
-	return cmp.Or(withDowntime(g, allowDowntime).CheckNode(first.Host), checkShutDown(g, first))
+	return cmp.Or(withDowntime(g, allowDowntime).CheckNode(first.Node), checkShutDown(g, first))
 }
 
 // checkEvacuations finds the refusals of KubeVirt that checkGroup misses: those of members with an override, and of members
@@ -99,8 +99,8 @@ func withDowntime(g *quorum.Group, allowDowntime bool) *quorum.Group {
 // checkMember returns why a member cannot be evicted now. It leaves the other control planes on the node to
 // [Cluster.Blockers] before the drain, and to the guard during it.
 func (c *Cluster) checkMember(g *quorum.Group, m *quorum.Member, allowDowntime bool) problem.Problem {
-	own := quorum.Drains{Hosts: c.Hosts}.Check(withDowntime(g, allowDowntime), m)
-	return cmp.Or(own, checkOverridden(g, []string{m.Host}), checkShutDown(g, m))
+	own := quorum.Drains{Nodes: c.Nodes}.Check(withDowntime(g, allowDowntime), m)
+	return cmp.Or(own, checkOverridden(g, []string{m.Node}), checkShutDown(g, m))
 }
 
 // needsShutDown reports whether the guard would deny an eviction that a maintenance with allowDowntime permits.
@@ -110,7 +110,7 @@ func needsShutDown(g *quorum.Group, m *quorum.Member) bool {
 
 // checkShutDown finds a problem if the controller would have to delete a VMI where it may not.
 func checkShutDown(g *quorum.Group, m *quorum.Member) problem.Problem {
-	if !g.OutOfScope || !needsShutDown(g, m) || !g.CheckNode(m.Host).Exists() {
+	if !g.OutOfScope || !needsShutDown(g, m) || !g.CheckNode(m.Node).Exists() {
 		return problem.None
 	}
 	detail := "member " + m.Name + " of " + g.Name + " cannot be shut down, because the controller is limited to other namespaces"
@@ -121,7 +121,7 @@ func checkShutDown(g *quorum.Group, m *quorum.Member) problem.Problem {
 // is empty, so it would evict such a member again and again.
 func checkOverridden(g *quorum.Group, hosts []string) problem.Problem {
 	for _, m := range g.Members {
-		isOverridden := m.Override != nil && m.MayVote() && slices.Contains(hosts, m.Host)
+		isOverridden := m.Override != nil && m.MayVote() && slices.Contains(hosts, m.Node)
 		if !isOverridden {
 			continue
 		}
@@ -135,21 +135,21 @@ func checkOverridden(g *quorum.Group, hosts []string) problem.Problem {
 // Warnings returns what could make maintenance of these nodes slow or risky. A sound cluster has none, so that they are read.
 func (c *Cluster) Warnings(hosts []string) []string {
 	all := slices.Clone(c.Others.Warnings)
-	if deadlock := (quorum.Drains{Groups: c.Groups, Hosts: c.Hosts}).Deadlock(); deadlock != nil {
+	if deadlock := (quorum.Drains{Groups: c.Groups, Nodes: c.Nodes}).Deadlock(); deadlock != nil {
 		all = slices.Insert(all, 0, deadlock.String())
 	}
-	for _, name := range slices.Sorted(maps.Keys(c.Hosts)) {
+	for _, name := range slices.Sorted(maps.Keys(c.Nodes)) {
 		switch holder := c.otherOperator(name); {
 		case holder != "":
 			all = append(all, holder+" is working on "+name)
-		case c.Hosts[name].Annotations[markers.CordonedBy] != "":
-		case !c.Hosts.Ready(name):
+		case c.Nodes[name].Annotations[markers.CordonedBy] != "":
+		case !c.Nodes.Ready(name):
 			all = append(all, c.describeNotReady(name))
-		case c.Hosts.OutOfService(name):
+		case c.Nodes.OutOfService(name):
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
-		case quorum.IsEvacuating(c.Hosts[name]):
+		case quorum.IsEvacuating(c.Nodes[name]):
 			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
-		case c.Hosts.Cordoned(name):
+		case c.Nodes.Cordoned(name):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}
 	}
@@ -161,7 +161,7 @@ func (c *Cluster) describeNotReady(host string) string {
 	if slices.ContainsFunc(c.Groups, func(g *quorum.Group) bool { return len(g.On(host)) > 0 }) {
 		return host + " is not ready"
 	}
-	return host + " is not ready; " + c.Hosts.FreeMembers(host)
+	return host + " is not ready; " + c.Nodes.FreeMembers(host)
 }
 
 // describeOutOfScope also names control planes that have no member on any node, because nothing creates their VMs.
@@ -182,7 +182,7 @@ func (c *Cluster) describeOutOfScope() []string {
 func (c *Cluster) risksOn(hosts []string) (all []string) {
 	planesByRisk := map[string][]string{}
 	for _, g := range c.Groups {
-		if g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Host) }) != nil {
+		if g.First(func(m *quorum.Member) bool { return slices.Contains(hosts, m.Node) }) != nil {
 			for _, risk := range risks(g, hosts) {
 				if planesByRisk[risk] = append(planesByRisk[risk], g.String()); len(planesByRisk[risk]) == 1 {
 					all = append(all, risk)
@@ -204,18 +204,18 @@ func risks(g *quorum.Group, hosts []string) (all []string) {
 		all = append(all, g.OtherNodes.Warning.String())
 	}
 	for _, m := range g.Members {
-		if p := g.CheckEvacuation(m); p.Cause == problem.ExternalEviction && slices.Contains(hosts, m.Host) {
+		if p := g.CheckEvacuation(m); p.Cause == problem.ExternalEviction && slices.Contains(hosts, m.Node) {
 			all = append(all, p.String())
 		}
 	}
-	if len(g.Budgets) == 0 {
+	if len(g.PDBs) == 0 {
 		all = append(all, "no PodDisruptionBudget protects it")
 	}
 	if !g.Guarded {
 		all = append(all, "the eviction guard is not enabled; annotate its VMs with "+markers.Guard+"=true")
 	}
-	if shared := g.First(func(m *quorum.Member) bool { return len(g.On(m.Host)) > 1 }); shared != nil {
-		all = append(all, "more than one member is on "+shared.Host)
+	if shared := g.First(func(m *quorum.Member) bool { return len(g.On(m.Node)) > 1 }); shared != nil {
+		all = append(all, "more than one member is on "+shared.Node)
 	}
 	return all
 }

@@ -27,7 +27,7 @@ func trueConditions(t *testing.T, m *v1alpha1.HostMaintenance) (all []string) {
 }
 
 func TestConditionsFollowTheMaintenanceAndAreAddedToOldObjectsOnce(t *testing.T) {
-	node := fixture.Host(0)
+	node := fixture.Node(0)
 	for want, edit := range map[string]func(*v1alpha1.HostMaintenance){
 		"Held/Holding":       func(*v1alpha1.HostMaintenance) {},
 		"Complete/Succeeded": func(m *v1alpha1.HostMaintenance) { m.Annotations = map[string]string{markers.Release: node.Name} },
@@ -52,7 +52,7 @@ func TestConditionsFollowTheMaintenanceAndAreAddedToOldObjectsOnce(t *testing.T)
 }
 
 func TestNodeIsNotHeldWhileAnAbortWaits(t *testing.T) {
-	_, m, _ := holdNode(t, fixture.Host(0))
+	_, m, _ := holdNode(t, fixture.Node(0))
 	m.Spec.Abort = true
 	setConditions(m, time.Now())
 	require.Empty(t, trueConditions(t, m))

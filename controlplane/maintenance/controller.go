@@ -191,16 +191,16 @@ func (r *Reconciler) observe(ctx context.Context, s *state) (err error) {
 	for pod, last := range r.backoffs {
 		s.blocked[pod] = last.reason
 	}
-	if s.Groups, s.Hosts, err = hosting.Groups(ctx, r.Client, s.now); err != nil {
+	if s.Groups, s.Nodes, err = hosting.Groups(ctx, r.Client, s.now); err != nil {
 		return err
 	}
 	host := Current(s.HostMaintenance)
 	if host == nil || host.Step == v1alpha1.HostQueued {
 		return nil
 	}
-	s.Hosts[host.Name] = &corev1.Node{}
-	if err := r.Live.Get(ctx, client.ObjectKey{Name: host.Name}, s.Hosts[host.Name]); err != nil {
-		delete(s.Hosts, host.Name)
+	s.Nodes[host.Name] = &corev1.Node{}
+	if err := r.Live.Get(ctx, client.ObjectKey{Name: host.Name}, s.Nodes[host.Name]); err != nil {
+		delete(s.Nodes, host.Name)
 		return client.IgnoreNotFound(err)
 	}
 	var pods corev1.PodList

@@ -51,7 +51,7 @@ func TestHeldNodeIsExcludedFromRemediationAndRestored(t *testing.T) {
 		"already excluded": func(n *corev1.Node) { n.Labels[RemediationLabel] = "true" },
 	} {
 		for _, abort := range []bool{false, true} {
-			node := fixture.Host(0)
+			node := fixture.Node(0)
 			prepare(node)
 			before := node.DeepCopy()
 			cluster, m, settle := holdNode(t, node)
@@ -70,7 +70,7 @@ func TestHeldNodeIsExcludedFromRemediationAndRestored(t *testing.T) {
 }
 
 func TestFinalizerLastsAsLongAsTheCordon(t *testing.T) {
-	node := fixture.Host(0)
+	node := fixture.Node(0)
 	cluster, m, settle := holdNode(t, node)
 	m.Spec.Timeouts.Hold = "1ns"
 	require.NoError(t, cluster.Update(t.Context(), m))
@@ -97,7 +97,7 @@ func TestCopyOfAMaintenanceTouchesNoNode(t *testing.T) {
 			m.Annotations, m.Labels = nil, map[string]string{"velero.io/restore-name": "all"}
 		},
 	} {
-		node := fixture.Host(0)
+		node := fixture.Node(0)
 		cluster, m, settle := holdNode(t, node)
 		m.Spec.Hold.Until = v1alpha1.UntilElapsed
 		require.NoError(t, cluster.Update(t.Context(), m))

@@ -50,7 +50,7 @@ const (
 type decision struct {
 	verb   verb
 	reason string
-	host   string
+	node   string
 	pod    *corev1.Pod
 	group  *quorum.Group
 	member *quorum.Member
@@ -94,15 +94,15 @@ func (s *state) record(phase v1alpha1.MaintenancePhase, reason string) decision 
 }
 
 func (s *state) ownsCordon(host string) bool {
-	return s.Hosts[host] != nil && s.Hosts[host].Annotations[markers.CordonedBy] == s.Name
+	return s.Nodes[host] != nil && s.Nodes[host].Annotations[markers.CordonedBy] == s.Name
 }
 
 // removeCordon first waits for any other operator that has started work on the node and relies on the cordon.
 func (s *state) removeCordon(host string) decision {
-	if holder := s.otherOperator(host); holder != "" && s.Hosts.Cordoned(host) {
+	if holder := s.otherOperator(host); holder != "" && s.Nodes.Cordoned(host) {
 		return decision{reason: host + " stays cordoned while " + holder + " is working on it"}
 	}
-	return decision{verb: uncordon, host: host, reason: host + " is uncordoned"}
+	return decision{verb: uncordon, node: host, reason: host + " is uncordoned"}
 }
 
 func (s *state) abort() decision {
@@ -136,7 +136,7 @@ func (s *state) cleanUp() decision {
 	for _, h := range s.Status.Hosts {
 		switch {
 		case !s.ownsCordon(h.Name):
-		case h.Step == v1alpha1.HostFailed && s.Hosts.Cordoned(h.Name):
+		case h.Step == v1alpha1.HostFailed && s.Nodes.Cordoned(h.Name):
 			return decision{reason: s.Status.Message}
 		default:
 			return s.removeCordon(h.Name)
@@ -216,7 +216,7 @@ func (s *state) describeAwaited(d v1alpha1.DisplacedMember) string {
 func newDisplaced(g *quorum.Group, m *quorum.Member) v1alpha1.DisplacedMember {
 	sick := m.Phase == v1alpha1.MemberUnhealthy || m.Phase == v1alpha1.MemberStalled ||
 		g.Redundant() && (g.Overridden(m) || g.Count((*quorum.Member).MayVote) < g.Quorum())
-	return v1alpha1.DisplacedMember{Namespace: g.Namespace, ControlPlane: g.Name, Name: m.Name, Instance: m.Instance, Sick: sick}
+	return v1alpha1.DisplacedMember{Namespace: g.Namespace, ControlPlane: g.Name, Name: m.Name, Instance: m.VMIUID, Sick: sick}
 }
 
 func containsMember(list []v1alpha1.DisplacedMember, g *quorum.Group, m *quorum.Member) bool {

@@ -22,12 +22,12 @@ import (
 func stateAt(step v1alpha1.HostStep) *state {
 	o, now := fixture.ControlPlane("cp1"), fixture.Started.Add(time.Hour)
 	g := quorum.Observe(o, now)
-	s := &state{HostMaintenance: &v1alpha1.HostMaintenance{}, Cluster: Cluster{Groups: []*quorum.Group{g}, Hosts: o.Hosts}, now: now}
+	s := &state{HostMaintenance: &v1alpha1.HostMaintenance{}, Cluster: Cluster{Groups: []*quorum.Group{g}, Nodes: o.Nodes}, now: now}
 	s.Name, s.Status.Phase, s.Status.Message = "m", v1alpha1.MaintenanceRunning, "as before"
 	s.Status.Hosts = []v1alpha1.HostStatus{{Name: "host-0", Step: step, Since: &metav1.MicroTime{Time: fixture.Started}}}
 	if step != v1alpha1.HostChecking {
 		s.leaseHolder, s.pods, s.Status.Hosts[0].Members = "m", o.Launchers[:1], []v1alpha1.DisplacedMember{newDisplaced(g, g.Members[0])}
-		s.Hosts["host-0"].Spec.Unschedulable, s.Hosts["host-0"].Annotations = true, map[string]string{markers.CordonedBy: "m"}
+		s.Nodes["host-0"].Spec.Unschedulable, s.Nodes["host-0"].Annotations = true, map[string]string{markers.CordonedBy: "m"}
 	}
 	return s
 }
@@ -36,7 +36,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 	const checking, draining, holding, returning = v1alpha1.HostChecking, v1alpha1.HostDraining, v1alpha1.HostHolding, v1alpha1.HostReturning
 	setPeerPhase := func(s *state, phase v1alpha1.MemberPhase) { s.Groups[0].Members[1].Phase = phase }
 	drained := func(s *state) {
-		s.pods, s.Groups[0].Members[0].Phase, s.Groups[0].Members[0].Host = nil, v1alpha1.MemberPending, ""
+		s.pods, s.Groups[0].Members[0].Phase, s.Groups[0].Members[0].Node = nil, v1alpha1.MemberPending, ""
 	}
 	for want, c := range map[string]struct {
 		step v1alpha1.HostStep
@@ -49,7 +49,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 			setPeerPhase(s, "Off")
 		}},
 		"Running/Failed: host-0 failed: timed out after 1h: host-0 cannot be drained yet: node host-0 not found": {checking, func(s *state) {
-			s.Spec.Timeouts.Check, s.Spec.OnFailure, s.Hosts = "1h", v1alpha1.SkipOnFailure, nil
+			s.Spec.Timeouts.Check, s.Spec.OnFailure, s.Nodes = "1h", v1alpha1.SkipOnFailure, nil
 		}},
 		"Evict: cp1/prod-0 is evicted": {draining, func(s *state) { s.Spec.Paused = true }},
 		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating; wait until it is healthy":        {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
@@ -57,21 +57,21 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 		": host-0 is drained, but cp1/prod has no quorum of healthy members; repair those that `kubevirt-redfish status` names": {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
 		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node":                            {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
 		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":                               {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
-		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                           {draining, func(s *state) { s.leaseHolder, s.Hosts["host-0"] = "other", fixture.Host(0) }},
-		"Running/Draining: host-0 was uncordoned before its release; draining it again":                                         {holding, func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = false }},
+		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                           {draining, func(s *state) { s.leaseHolder, s.Nodes["host-0"] = "other", fixture.Node(0) }},
+		"Running/Draining: host-0 was uncordoned before its release; draining it again":                                         {holding, func(s *state) { s.Nodes["host-0"].Spec.Unschedulable = false }},
 		": host-0 is drained and held until it reboots; cp1/prod lost quorum and needs the node, so release it as soon as you can": {holding, func(s *state) {
 			s.Spec.Hold.Until, s.Annotations = v1alpha1.UntilRebooted, map[string]string{markers.Release: "host-9"}
 			drained(s)
 			setPeerPhase(s, "Off")
 		}},
-		": host-0 stays cordoned while the machine-config operator is working on it":                     {returning, func(s *state) { s.Hosts["host-0"].Annotations[mco+"state"] = "Working" }},
-		": host-0 is still cordoned externally, and member prod-0 of prod is pending; uncordon the node": {returning, func(s *state) { drained(s); s.Hosts["host-0"].Annotations = nil }},
+		": host-0 stays cordoned while the machine-config operator is working on it":                     {returning, func(s *state) { s.Nodes["host-0"].Annotations[mco+"state"] = "Working" }},
+		": host-0 is still cordoned externally, and member prod-0 of prod is pending; uncordon the node": {returning, func(s *state) { drained(s); s.Nodes["host-0"].Annotations = nil }},
 		"Running/Done: host-0 is done": {returning, func(s *state) {
 			drained(s)
-			s.Hosts["host-0"], s.Status.Hosts[0].Members[0].Sick = fixture.Host(0), true
+			s.Nodes["host-0"], s.Status.Hosts[0].Members[0].Sick = fixture.Node(0), true
 		}},
 		"Running/Queued: starting with host-3": {checking, func(s *state) {
-			s.Status.Hosts, s.Spec.HostSelector, s.Spec.Order, s.Hosts["host-3"] = nil, &metav1.LabelSelector{}, v1alpha1.OrderFewestMembers, fixture.Host(3)
+			s.Status.Hosts, s.Spec.HostSelector, s.Spec.Order, s.Nodes["host-3"] = nil, &metav1.LabelSelector{}, v1alpha1.OrderFewestMembers, fixture.Node(3)
 		}},
 	} {
 		s := stateAt(c.step)
@@ -114,8 +114,8 @@ func TestWarningsReportEachRisk(t *testing.T) {
 	g := s.Groups[0]
 	require.Empty(t, s.Warnings([]string{"host-0"}))
 
-	s.Hosts["host-1"].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
-	s.Hosts["host-2"].Status.Conditions, g.Members[2].Host, g.Guarded, g.Budgets = nil, "host-1", false, nil
+	s.Nodes["host-1"].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
+	s.Nodes["host-2"].Status.Conditions, g.Members[2].Node, g.Guarded, g.PDBs = nil, "host-1", false, nil
 	warnings := s.Warnings([]string{"host-0"})
 	for i, want := range []string{"still has the taint", "kubectl taint node host-2 node.kubernetes.io/out-of-service", "no PodDisruptionBudget", "guard=true", "more than one member is on host-1"} {
 		require.Contains(t, warnings[i], want)
@@ -124,16 +124,16 @@ func TestWarningsReportEachRisk(t *testing.T) {
 
 func TestUnrestartableMemberBlocksDrain(t *testing.T) {
 	for want, edit := range map[string]func(*quorum.Objects){
-		"it would stay off": func(o *quorum.Objects) { *o.Machines[0].Spec.RunStrategy = "RerunOnFailure" },
+		"it would stay off": func(o *quorum.Objects) { *o.VMs[0].Spec.RunStrategy = "RerunOnFailure" },
 		"would boot from CD or network": func(o *quorum.Objects) {
-			devices := &o.Machines[0].Spec.Template.Spec.Domain.Devices
+			devices := &o.VMs[0].Spec.Template.Spec.Domain.Devices
 			devices.Disks[0].BootOrder, devices.Interfaces[0].BootOrder = new(uint(3)), new(uint(1))
 		},
 		"tolerates a cordon": func(o *quorum.Objects) { o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Operator: "Exists"}} },
 	} {
 		o := fixture.ControlPlane("cp1")
 		edit(o)
-		c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 		require.Contains(t, fmt.Sprint(c.Check([]string{"host-0"}, true)), want)
 	}
 }
@@ -141,14 +141,14 @@ func TestUnrestartableMemberBlocksDrain(t *testing.T) {
 // Manual only stands in for Always, which the server gives back.
 func TestHeldMemberDoesNotCountAsUnrestartable(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	*o.Machines[0].Spec.RunStrategy = "Manual"
-	o.Machines[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
+	*o.VMs[0].Spec.RunStrategy = "Manual"
+	o.VMs[0].Annotations["kubevirt-redfish.io/hold-off"] = `{"v":1,"vmi":"installer"}`
 	require.Zero(t, quorum.Observe(o, fixture.Started.Add(time.Hour)).Members[0].RestartProblem)
 }
 
 func TestTenantsCannotStallMaintenance(t *testing.T) {
 	s := stateAt(v1alpha1.HostReturning)
-	s.Hosts["host-0"], s.Groups[0].Members[0].Phase = fixture.Host(0), v1alpha1.MemberOff
+	s.Nodes["host-0"], s.Groups[0].Members[0].Phase = fixture.Node(0), v1alpha1.MemberOff
 	require.Equal(t, "host-0 is done", s.decide().reason, "its member was powered off meanwhile")
 
 	s = stateAt(v1alpha1.HostDraining)
@@ -177,7 +177,7 @@ func TestDrainIsNotCancelledForAQuorumThatWasGivenUp(t *testing.T) {
 		require.Empty(t, s.Check([]string{"host-0"}, s.Spec.AllowDowntime), name)
 		s.Status.Hosts[0].Members[0] = newDisplaced(g, g.Members[0])
 		require.Contains(t, []verb{evict, shutDown}, s.decide().verb, name)
-		s.pods, g.Members[0].Phase, g.Members[0].Host = nil, v1alpha1.MemberPending, ""
+		s.pods, g.Members[0].Phase, g.Members[0].Node = nil, v1alpha1.MemberPending, ""
 		require.Contains(t, s.decide().reason, "drained and held", name)
 	}
 }

@@ -21,23 +21,23 @@ func (r *memberMover) evictLeaving(ctx context.Context, drains quorum.Drains) (e
 		}
 		switch failure := r.Evict(ctx, r.core, g, m); {
 		case failure == nil:
-			message := "evicted " + m.Name + " for the drain of " + m.Host
+			message := "evicted " + m.Name + " for the drain of " + m.Node
 			hosting.RecordEvent(r.recorder, m.VMI, corev1.Event{Type: corev1.EventTypeNormal, Reason: "EvictMember", Message: message})
 		case !apierrors.IsTooManyRequests(failure):
-			err = errors.Join(err, r.reportFailure(ctx, m, "failed to evict "+m.Name+" for the drain of "+m.Host, failure))
+			err = errors.Join(err, r.reportFailure(ctx, m, "failed to evict "+m.Name+" for the drain of "+m.Node, failure))
 		}
 	}
 	return err
 }
 
 func isDueToLeave(drains quorum.Drains, g *quorum.Group, m *quorum.Member) bool {
-	if !m.MayVote() || m.Pod == nil || !drains.Hosts.Cordoned(m.Host) {
+	if !m.MayVote() || m.Pod == nil || !drains.Nodes.Cordoned(m.Node) {
 		return false
 	}
 	// A running drain has listed the node's pods before a latecomer started. The guard holds that drain up meanwhile.
 	if quorum.IsLatecomer(m.Pod) {
-		return !isDrainBlocked(drains, m.Host)
+		return !isDrainBlocked(drains, m.Node)
 	}
 	// KubeVirt answers its drain taint with live migrations only.
-	return g.Guarded && quorum.MustEvacuate(drains.Hosts[m.Host], m.Pod) && !drains.Check(g, m).Exists()
+	return g.Guarded && quorum.MustEvacuate(drains.Nodes[m.Node], m.Pod) && !drains.Check(g, m).Exists()
 }

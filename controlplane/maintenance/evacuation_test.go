@@ -18,16 +18,16 @@ func TestDrainTaintEvictsMembersAsQuorumAllows(t *testing.T) {
 		want []string
 	}{
 		"one node":             {func(*quorum.Objects) {}, []string{fromEast, fromWest}},
-		"two nodes":            {func(o *quorum.Objects) { o.Hosts["host-1"].Spec = tainted }, []string{fromEast, fromWest}},
-		"only a cordon":        {func(o *quorum.Objects) { o.Hosts["host-0"].Spec = corev1.NodeSpec{Unschedulable: true} }, nil},
-		"a degraded neighbour": {func(o *quorum.Objects) { o.Instances[1].Status.Conditions = nil }, nil},
+		"two nodes":            {func(o *quorum.Objects) { o.Nodes["host-1"].Spec = tainted }, []string{fromEast, fromWest}},
+		"only a cordon":        {func(o *quorum.Objects) { o.Nodes["host-0"].Spec = corev1.NodeSpec{Unschedulable: true} }, nil},
+		"a degraded neighbour": {func(o *quorum.Objects) { o.VMIs[1].Status.Conditions = nil }, nil},
 		"a toleration": {func(o *quorum.Objects) {
 			o.Launchers[0].Spec.Tolerations = []corev1.Toleration{{Key: "kubevirt.io/drain", Operator: corev1.TolerationOpExists}}
 		}, []string{fromWest}},
 	} {
 		r := newStuckDrain(func(east, _ *quorum.Objects) {
-			east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
-			east.Hosts["host-0"].Spec = tainted
+			east.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
+			east.Nodes["host-0"].Spec = tainted
 			c.edit(east)
 		})
 		require.ElementsMatch(t, c.want, evictionsOf(t, r), name)

@@ -93,10 +93,10 @@ func (c *Cluster) otherOperator(host string) string {
 }
 
 func (c *Cluster) machineConfigUpdate(host string) quorum.MachineConfigUpdate {
-	if c.Hosts[host] == nil {
+	if c.Nodes[host] == nil {
 		return quorum.NoUpdate
 	}
-	return quorum.MachineConfigUpdateOf(c.Hosts[host].Annotations)
+	return quorum.MachineConfigUpdateOf(c.Nodes[host].Annotations)
 }
 
 // checkOtherOperator finds a problem if somebody else has the node under maintenance.

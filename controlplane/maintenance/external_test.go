@@ -35,7 +35,7 @@ func TestMaintenanceLeavesANodeAloneThatTheMachineConfigOperatorMayReboot(t *tes
 				s := stateAt(step)
 				for annotation := range strings.FieldsSeq("currentConfig=a desiredConfig=a " + c.annotations) {
 					key, value, _ := strings.Cut(annotation, "=")
-					metav1.SetMetaDataAnnotation(&s.Hosts["host-0"].ObjectMeta, mco+key, value)
+					metav1.SetMetaDataAnnotation(&s.Nodes["host-0"].ObjectMeta, mco+key, value)
 				}
 				return s
 			}

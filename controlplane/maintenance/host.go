@@ -78,7 +78,7 @@ func (s hostState) check() decision {
 	if s.leaseHolder != s.Name {
 		return decision{verb: acquireLease}
 	}
-	s.host.WasCordoned, s.host.Members = quorum.IsUnschedulable(s.Hosts[s.host.Name]), s.displacedMembers()
+	s.host.WasCordoned, s.host.Members = quorum.IsUnschedulable(s.Nodes[s.host.Name]), s.displacedMembers()
 	return s.enterStep(v1alpha1.HostDraining, s.host.Name+" is safe to drain")
 }
 
@@ -97,11 +97,11 @@ func (s hostState) displacedMembers() []v1alpha1.DisplacedMember {
 
 func (s hostState) drain() decision {
 	name := s.host.Name
-	if s.Hosts[name] == nil {
+	if s.Nodes[name] == nil {
 		return s.fail("the node was deleted")
 	}
-	if !quorum.IsUnschedulable(s.Hosts[name]) {
-		return decision{verb: cordon, host: name, reason: name + " is cordoned"}
+	if !quorum.IsUnschedulable(s.Nodes[name]) {
+		return decision{verb: cordon, node: name, reason: name + " is cordoned"}
 	}
 	if all := s.displacedMembers(); len(all) > len(s.host.Members) {
 		s.host.Members = all
@@ -116,7 +116,7 @@ func (s hostState) drain() decision {
 	}
 	switch {
 	case d == decision{}:
-		s.host.BootID = cmp.Or(s.host.BootID, s.Hosts[name].Status.NodeInfo.BootID)
+		s.host.BootID = cmp.Or(s.host.BootID, s.Nodes[name].Status.NodeInfo.BootID)
 		return s.enterStep(v1alpha1.HostHolding, s.holdMessage())
 	case s.isPast(deadline(s.host.Since, s.Spec.Timeouts.Drain)):
 		return s.cancelDrain(fmt.Sprintf("drain timed out after %s: %s", s.Spec.Timeouts.Drain, s.Status.Message))
@@ -143,7 +143,7 @@ func (s hostState) belowQuorum(counts func(*quorum.Member) bool) *quorum.Group {
 
 // hold never returns the node early, even if quorum is lost: someone may be working on the hardware.
 func (s hostState) hold() decision {
-	name, node, hold := s.host.Name, s.Hosts[s.host.Name], s.Spec.Hold
+	name, node, hold := s.host.Name, s.Nodes[s.host.Name], s.Spec.Hold
 	end := deadline(s.host.Since, hold.Duration)
 	switch {
 	case s.Annotations[markers.Release] == name:
@@ -178,7 +178,7 @@ func (s hostState) holdMessage() string {
 
 func (s hostState) returnHost() decision {
 	name, timeout := s.host.Name, s.Spec.Timeouts.Return
-	if s.Hosts[name] != nil && !s.Hosts.Ready(name) {
+	if s.Nodes[name] != nil && !s.Nodes.Ready(name) {
 		return s.withTimeout(timeout, decision{reason: name + " is not ready"})
 	}
 	if s.ownsCordon(name) {
@@ -186,7 +186,7 @@ func (s hostState) returnHost() decision {
 	}
 	for _, member := range s.host.Members {
 		if awaited := s.describeAwaited(member); awaited != "" {
-			if s.Hosts.Cordoned(name) {
+			if s.Nodes.Cordoned(name) {
 				return s.withTimeout(timeout, decision{reason: name + " is still cordoned externally, and " + awaited + "; uncordon the node"})
 			}
 			return s.withTimeout(timeout, decision{reason: name + " is back in service, but " + awaited})

@@ -70,7 +70,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 
 // readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
-	hosts, err := hosting.Hosts(ctx, r.Client)
+	hosts, err := hosting.Nodes(ctx, r.Client)
 	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsClosed) {
 		return quorum.Drains{}, err
 	}
@@ -84,7 +84,7 @@ func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err
 	if !slices.ContainsFunc(pods.Items, mayNeedHelp) {
 		return quorum.Drains{}, nil
 	}
-	drains.Groups, drains.Hosts, err = hosting.Groups(ctx, r.Client, r.Now())
+	drains.Groups, drains.Nodes, err = hosting.Groups(ctx, r.Client, r.Now())
 	return drains, err
 }
 
@@ -124,9 +124,9 @@ func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
 	inDeadlock := func(host string) bool { return slices.Contains(deadlock, host) }
 	mayGoDown := func(host string) bool { return !isDrainBlocked(drains, host) }
 	for _, g := range drains.Groups {
-		isAwaited := g.First(func(m *quorum.Member) bool { return inDeadlock(m.Host) }) != nil
+		isAwaited := g.First(func(m *quorum.Member) bool { return inDeadlock(m.Node) }) != nil
 		for _, m := range g.Members {
-			nodes := closedNodesFor(drains.Hosts, g, m)
+			nodes := closedNodesFor(drains.Nodes, g, m)
 			switch stuck := slices.IndexFunc(nodes, drains.IsStuck); {
 			case slices.ContainsFunc(nodes, mayGoDown):
 			case isAwaited && slices.ContainsFunc(nodes, inDeadlock):
@@ -141,13 +141,13 @@ func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
 
 // closedNodesFor returns the nodes on which only a drain keeps the member from starting. There are none for a member
 // that the controller has already helped, or may not help.
-func closedNodesFor(hosts quorum.Hosts, g *quorum.Group, m *quorum.Member) []string {
+func closedNodesFor(hosts quorum.Nodes, g *quorum.Group, m *quorum.Member) []string {
 	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !quorum.IsLatecomer(m.Pod)
 	if !isWaiting || !g.Guarded || g.OutOfScope {
 		return nil
 	}
 	return slices.DeleteFunc(hosts.AwaitedNodes(g, m), func(name string) bool {
-		return !quorum.Hosts{name: quorum.ReopenedNode(hosts[name])}.Spare(g, m)
+		return !quorum.Nodes{name: quorum.ReopenedNode(hosts[name])}.Spare(g, m)
 	})
 }
 

@@ -25,7 +25,7 @@ import (
 var nodeMaintenanceTaint = corev1.Taint{Key: "medik8s.io/drain", Effect: corev1.TaintEffectNoSchedule}
 
 func makeUnschedulable(o *quorum.Objects, member int) {
-	o.Instances[member].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
+	o.VMIs[member].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
 		{Type: kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled), Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable},
 	}}
 	o.Launchers[member].Spec.NodeName = ""
@@ -33,15 +33,15 @@ func makeUnschedulable(o *quorum.Objects, member int) {
 }
 
 // newDeadlock has host-0 and host-1 cordoned. The first member of east waits for host-0, and the second of west for host-1.
-func newDeadlock(edit func(quorum.Hosts)) (*memberMover, *events.FakeRecorder) {
+func newDeadlock(edit func(quorum.Nodes)) (*memberMover, *events.FakeRecorder) {
 	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
 	makeUnschedulable(east, 0)
 	makeUnschedulable(west, 1)
-	east.Hosts["host-0"].Spec.Unschedulable = true
-	east.Hosts["host-1"].Spec.Unschedulable = true
-	edit(east.Hosts)
+	east.Nodes["host-0"].Spec.Unschedulable = true
+	east.Nodes["host-1"].Spec.Unschedulable = true
+	edit(east.Nodes)
 	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(east)...).WithObjects(fixture.Namespaced(west)...)
-	for _, node := range east.Hosts {
+	for _, node := range east.Nodes {
 		builder.WithObjects(node)
 	}
 	recorder := events.NewFakeRecorder(9)
@@ -65,21 +65,21 @@ func resolveOnce(t *testing.T, r *memberMover) (placed []string) {
 
 func TestDeadlockLetsOnePendingMemberStartOnABlockedNode(t *testing.T) {
 	for name, c := range map[string]struct {
-		edit   func(quorum.Hosts)
+		edit   func(quorum.Nodes)
 		placed []string
 	}{
-		"cordons":  {func(quorum.Hosts) {}, []string{"east/launcher-prod-0"}},
-		"no drain": {func(h quorum.Hosts) { h["host-0"].Spec.Unschedulable, h["host-1"].Spec.Unschedulable = false, false }, nil},
+		"cordons":  {func(quorum.Nodes) {}, []string{"east/launcher-prod-0"}},
+		"no drain": {func(h quorum.Nodes) { h["host-0"].Spec.Unschedulable, h["host-1"].Spec.Unschedulable = false, false }, nil},
 		"a NodeMaintenance whose node was uncordoned": {
-			func(h quorum.Hosts) { h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{nodeMaintenanceTaint}} }, []string{"east/launcher-prod-0"},
+			func(h quorum.Nodes) { h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{nodeMaintenanceTaint}} }, []string{"east/launcher-prod-0"},
 		},
 		"another taint keeps the first member off": {
-			func(h quorum.Hosts) {
+			func(h quorum.Nodes) {
 				h["host-0"].Spec.Taints = []corev1.Taint{{Key: "broken", Effect: corev1.TaintEffectNoSchedule}}
 			}, []string{"west/launcher-prod-1"},
 		},
-		"a drained node could get the member": {func(h quorum.Hosts) {
-			h["host-3"] = fixture.Host(3)
+		"a drained node could get the member": {func(h quorum.Nodes) {
+			h["host-3"] = fixture.Node(3)
 			h["host-3"].Spec.Unschedulable = true
 		}, nil},
 	} {
@@ -92,7 +92,7 @@ func TestDeadlockLetsOnePendingMemberStartOnABlockedNode(t *testing.T) {
 }
 
 func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
-	r, recorder := newDeadlock(func(quorum.Hosts) {})
+	r, recorder := newDeadlock(func(quorum.Nodes) {})
 	for range 5 {
 		resolveOnce(t, r)
 	}
@@ -104,18 +104,18 @@ func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
 func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	o.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
-	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 	require.Empty(t, c.Check([]string{"host-0"}, false))
 }
 
 // newStuckDrain has host-0 cordoned. east has a member there that cannot leave, and the first member of west waits for it.
 func newStuckDrain(edit func(east, west *quorum.Objects)) *memberMover {
 	east, west := fixture.ControlPlane("east"), fixture.ControlPlane("west")
-	east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
-	east.Hosts["host-0"].Spec.Unschedulable = true
+	east.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyRerunOnFailure)
+	east.Nodes["host-0"].Spec.Unschedulable = true
 	edit(east, west)
 	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(east)...).WithObjects(fixture.Namespaced(west)...)
-	for _, node := range east.Hosts {
+	for _, node := range east.Nodes {
 		builder.WithObjects(node)
 	}
 	gate := eviction.Gate{Client: builder.Build(), Now: func() time.Time { return fixture.Started.Add(time.Hour) }}
@@ -129,8 +129,8 @@ func TestStuckDrainDoesNotKeepAnotherControlPlaneShortOfAMember(t *testing.T) {
 
 	r = newStuckDrain(func(east, west *quorum.Objects) {
 		makeUnschedulable(west, 0)
-		east.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
-		east.Instances[1].DeletionTimestamp, east.Instances[1].Finalizers = &metav1.Time{Time: fixture.Started.Add(time.Hour)}, []string{"kubevirt.io/test"}
+		east.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyAlways)
+		east.VMIs[1].DeletionTimestamp, east.VMIs[1].Finalizers = &metav1.Time{Time: fixture.Started.Add(time.Hour)}, []string{"kubevirt.io/test"}
 	})
 	resolveOnce(t, r)
 	require.Empty(t, resolveOnce(t, r), "a drain that only waits for a restart continues by itself")
@@ -141,7 +141,7 @@ func TestLatecomerIsEvictedOnceTheDrainCanContinue(t *testing.T) {
 		kubevirtv1.RunStrategyRerunOnFailure: nil, kubevirtv1.RunStrategyAlways: {"/namespaces/west/pods/launcher-prod-0/eviction"},
 	} {
 		r := newStuckDrain(func(east, west *quorum.Objects) {
-			east.Machines[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, quorum.LatecomerTolerations()
+			east.VMs[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, quorum.LatecomerTolerations()
 		})
 		require.Equal(t, want, evictionsOf(t, r), strategy)
 	}

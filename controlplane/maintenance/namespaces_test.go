@@ -18,9 +18,9 @@ import (
 func TestSingleMemberOutsideTheNamespacesIsRefusedBeforeTheCordon(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Spec.Replicas = 1
-	o.Machines, o.Instances, o.Launchers, o.Budgets = o.Machines[:1], o.Instances[:1], o.Launchers[:1], nil
+	o.VMs, o.VMIs, o.Launchers, o.PDBs = o.VMs[:1], o.VMIs[:1], o.Launchers[:1], nil
 	check := func() []string {
-		c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 		return c.Check([]string{"host-0"}, true)
 	}
 	require.Empty(t, check())
@@ -32,13 +32,13 @@ func TestSingleMemberOutsideTheNamespacesIsRefusedBeforeTheCordon(t *testing.T) 
 
 func TestControlPlaneOutsideTheNamespacesIsNamedEvenWithoutVMs(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Machines, o.Instances, o.Launchers, o.OutOfScope = nil, nil, nil, true
-	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started)}, Hosts: o.Hosts}
+	o.VMs, o.VMIs, o.Launchers, o.OutOfScope = nil, nil, nil, true
+	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started)}, Nodes: o.Nodes}
 	require.Contains(t, fmt.Sprint(c.Warnings([]string{"host-0"})), "cp1/prod: guarded but not managed")
 }
 
 func TestDeadlockIsEndedWithAMemberInsideTheNamespaces(t *testing.T) {
-	r, _ := newDeadlock(func(quorum.Hosts) {})
+	r, _ := newDeadlock(func(quorum.Nodes) {})
 	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ours", Name: markers.TargetHealthLease}}
 	hosting.Freshness{Namespaces: "west"}.StoreIn(lease)
 	require.NoError(t, r.Client.Create(t.Context(), lease))

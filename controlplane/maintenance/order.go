@@ -32,7 +32,7 @@ func (c *Cluster) queue(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
 		load := map[string]int{}
 		for _, g := range c.Groups {
 			for _, m := range g.Members {
-				load[m.Host]++
+				load[m.Node]++
 			}
 		}
 		slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(load[a], load[b]) })
@@ -43,7 +43,7 @@ func (c *Cluster) queue(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
 // selected returns the listed nodes, or the selector's matches sorted by name.
 func (c *Cluster) selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error) {
 	for _, name := range spec.Hosts {
-		if c.Hosts[name] == nil {
+		if c.Nodes[name] == nil {
 			return nil, fmt.Errorf("node %s not found", name)
 		}
 	}
@@ -54,7 +54,7 @@ func (c *Cluster) selected(spec *v1alpha1.HostMaintenanceSpec) ([]string, error)
 	if err != nil {
 		return nil, fmt.Errorf("hostSelector: %w", err)
 	}
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Hosts)), func(name string) bool { return !selector.Matches(labels.Set(c.Hosts[name].Labels)) })
+	names := slices.DeleteFunc(slices.Sorted(maps.Keys(c.Nodes)), func(name string) bool { return !selector.Matches(labels.Set(c.Nodes[name].Labels)) })
 	if len(names) == 0 {
 		return nil, fmt.Errorf("no node matches selector %s", selector)
 	}

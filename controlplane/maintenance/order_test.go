@@ -17,9 +17,9 @@ func blockedState(policy v1alpha1.FailurePolicy, queued ...string) *state {
 	s := stateAt(v1alpha1.HostChecking)
 	s.Spec.OnFailure = policy
 	s.Groups[0].Members[1].Phase = v1alpha1.MemberOff
-	s.Groups[0].Members[1].Host = ""
-	s.Hosts["host-3"] = fixture.Host(3)
-	s.Hosts["host-4"] = fixture.Host(4)
+	s.Groups[0].Members[1].Node = ""
+	s.Nodes["host-3"] = fixture.Node(3)
+	s.Nodes["host-4"] = fixture.Node(4)
 	for _, name := range queued {
 		s.Status.Hosts = append(s.Status.Hosts, v1alpha1.HostStatus{Name: name, Step: v1alpha1.HostQueued})
 	}

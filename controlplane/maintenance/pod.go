@@ -111,7 +111,7 @@ func (s *state) memberOf(pod *corev1.Pod) (*quorum.Group, *quorum.Member) {
 		return nil, nil
 	}
 	for _, g := range s.Groups {
-		if m := g.First(func(m *quorum.Member) bool { return m.Instance == owner.UID }); m != nil {
+		if m := g.First(func(m *quorum.Member) bool { return m.VMIUID == owner.UID }); m != nil {
 			return g, m
 		}
 	}

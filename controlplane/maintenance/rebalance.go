@@ -32,7 +32,7 @@ func (s *state) rebalance() decision {
 
 func (s *state) restartChosen() decision {
 	for _, chosen := range s.Status.Rebalanced {
-		if g, m := s.findMember(chosen); m != nil && m.Instance == chosen.Instance && m.MayVote() && m.Pod != nil {
+		if g, m := s.findMember(chosen); m != nil && m.VMIUID == chosen.Instance && m.MayVote() && m.Pod != nil {
 			return s.takeDown(g, m, m.Pod)
 		}
 		if awaited := s.describeAwaited(chosen); awaited != "" {
@@ -45,10 +45,10 @@ func (s *state) restartChosen() decision {
 func (s *state) chooseRestart() decision {
 	for _, g := range s.Groups {
 		m := g.First(func(m *quorum.Member) bool {
-			return len(g.On(m.Host)) > 1 && !containsMember(s.Status.Rebalanced, g, m) && s.Hosts.Spare(g, m)
+			return len(g.On(m.Node)) > 1 && !containsMember(s.Status.Rebalanced, g, m) && s.Nodes.Spare(g, m)
 		})
 		if m != nil && g.DisruptionAllowed() && s.hasDisplaced(g) {
-			d := s.record(v1alpha1.MaintenanceRunning, fmt.Sprintf("rebalancing: %s/%s shares %s with another member", g.Namespace, m.Name, m.Host))
+			d := s.record(v1alpha1.MaintenanceRunning, fmt.Sprintf("rebalancing: %s/%s shares %s with another member", g.Namespace, m.Name, m.Node))
 			d.status.Rebalanced = append(d.status.Rebalanced, newDisplaced(g, m))
 			return d
 		}

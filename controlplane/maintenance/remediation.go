@@ -43,19 +43,19 @@ func (s *state) decideRemediation() decision {
 	}
 	active := activeHost(s.HostMaintenance)
 	for _, h := range s.Status.Hosts {
-		node := s.Hosts[h.Name]
+		node := s.Nodes[h.Name]
 		if node == nil || s.ownsCordon(h.Name) {
 			continue
 		}
 		isActive := active != nil && active.Name == h.Name
 		isExcludedByUs := node.Annotations[ExcludedBy] == s.Name
 		if isExcludedByUs && !isActive {
-			return decision{verb: allowRemediation, host: h.Name, reason: h.Name + " can be remediated again"}
+			return decision{verb: allowRemediation, node: h.Name, reason: h.Name + " can be remediated again"}
 		}
 		isDraining := isActive && h.Step == v1alpha1.HostDraining && s.leaseHolder == s.Name
 		isExcluded := isExcludedByUs || isExcludedExternally(node)
 		if isDraining && node.Spec.Unschedulable && !isExcluded {
-			return decision{verb: preventRemediation, host: h.Name, reason: h.Name + " is excluded from remediation"}
+			return decision{verb: preventRemediation, node: h.Name, reason: h.Name + " is excluded from remediation"}
 		}
 	}
 	return decision{}

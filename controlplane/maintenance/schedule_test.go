@@ -53,7 +53,7 @@ func newSchedule(r *rand.Rand) *schedule {
 var memberLabels = map[string]string{markers.Cluster: "any"}
 
 func (s *schedule) observe(i int) *state {
-	o := &state{HostMaintenance: s.maintenances[i], Cluster: Cluster{Hosts: s.Hosts}, leaseHolder: *s.lease, now: s.Now(), pods: s.pods[:0]}
+	o := &state{HostMaintenance: s.maintenances[i], Cluster: Cluster{Nodes: s.Hosts}, leaseHolder: *s.lease, now: s.Now(), pods: s.pods[:0]}
 	host := Current(o.HostMaintenance)
 	for _, p := range s.Planes {
 		g, _ := s.Watch(p)
@@ -75,7 +75,7 @@ func (s *schedule) observe(i int) *state {
 
 // prepareWrite returns a decision's write, with the same preconditions as the real one.
 func (s *schedule) prepareWrite(i int, d decision) func() {
-	m, lease, node := s.maintenances[i], s.lease, s.Hosts[d.host]
+	m, lease, node := s.maintenances[i], s.lease, s.Hosts[d.node]
 	return func() {
 		switch {
 		case d.verb == record && s.maintenances[i] == m:
@@ -89,16 +89,16 @@ func (s *schedule) prepareWrite(i int, d decision) func() {
 			s.lease = new(m.Name)
 		case d.verb == releaseLease && s.lease == lease:
 			s.lease = new("")
-		case d.verb == cordon && s.Hosts[d.host] == node:
+		case d.verb == cordon && s.Hosts[d.node] == node:
 			s.Check(s.ownCordons() == 0, "two nodes are cordoned by maintenances")
-			s.Edit(d.host, func(n *corev1.Node) {
+			s.Edit(d.node, func(n *corev1.Node) {
 				n.Spec.Unschedulable, n.Annotations = true, map[string]string{markers.CordonedBy: m.Name}
 			})
-		case d.verb == uncordon && s.Hosts[d.host] == node:
-			s.Check(s.Drained != d.host, "an external cordon was removed")
-			s.Edit(d.host, func(n *corev1.Node) { n.Spec.Unschedulable, n.Annotations = false, nil })
+		case d.verb == uncordon && s.Hosts[d.node] == node:
+			s.Check(s.Drained != d.node, "an external cordon was removed")
+			s.Edit(d.node, func(n *corev1.Node) { n.Spec.Unschedulable, n.Annotations = false, nil })
 		case d.verb == evict:
-			s.Evict(d.member.Instance)
+			s.Evict(d.member.VMIUID)
 		}
 	}
 }

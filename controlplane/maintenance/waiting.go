@@ -16,7 +16,7 @@ import (
 
 // Request is a node that a running HostMaintenance has yet to drain.
 type Request struct {
-	Host string
+	Node string
 	// IsNext is true if the maintenance would drain the node now, and false if it is queued.
 	IsNext        bool
 	AllowDowntime bool
@@ -32,7 +32,7 @@ func Requests(maintenances ...v1alpha1.HostMaintenance) (all []Request) {
 		}
 		for _, h := range m.Status.Hosts {
 			if h.Step == v1alpha1.HostQueued || h.Step == v1alpha1.HostChecking {
-				all = append(all, Request{Host: h.Name, IsNext: h.Step == v1alpha1.HostChecking, AllowDowntime: m.Spec.AllowDowntime})
+				all = append(all, Request{Node: h.Name, IsNext: h.Step == v1alpha1.HostChecking, AllowDowntime: m.Spec.AllowDowntime})
 			}
 		}
 	}
@@ -41,7 +41,7 @@ func Requests(maintenances ...v1alpha1.HostMaintenance) (all []Request) {
 
 // blocker returns why the control plane keeps the maintenance from draining the node.
 func (r Request) blocker(g *quorum.Group) problem.Problem {
-	p := checkPlane(g, []string{r.Host}, r.AllowDowntime)
+	p := checkPlane(g, []string{r.Node}, r.AllowDowntime)
 	if !p.Exists() || isExternal(p) {
 		return problem.None
 	}
@@ -65,17 +65,17 @@ type Wait struct {
 // String says which node waits, and why.
 func (w Wait) String() string {
 	if w.isMaintenance {
-		return "the maintenance of " + w.Member.Host + " waits: " + w.Problem.String()
+		return "the maintenance of " + w.Member.Node + " waits: " + w.Problem.String()
 	}
-	return "the drain of " + w.Member.Host + " waits: " + w.Problem.String()
+	return "the drain of " + w.Member.Node + " waits: " + w.Problem.String()
 }
 
 // Waits has an entry for each member that g keeps on a node that is cordoned or requested. The cordoned nodes come first.
-func Waits(g *quorum.Group, hosts quorum.Hosts, requests []Request) []Wait {
+func Waits(g *quorum.Group, hosts quorum.Nodes, requests []Request) []Wait {
 	var drains, maintenances []Wait
 	for _, m := range g.Members {
-		if hosts.Cordoned(m.Host) {
-			if p := g.CheckNode(m.Host); p.Exists() {
+		if hosts.Cordoned(m.Node) {
+			if p := g.CheckNode(m.Node); p.Exists() {
 				drains = append(drains, Wait{Member: m, Problem: p})
 				continue
 			}
@@ -89,7 +89,7 @@ func Waits(g *quorum.Group, hosts quorum.Hosts, requests []Request) []Wait {
 
 func maintenanceWait(g *quorum.Group, m *quorum.Member, requests []Request) (Wait, bool) {
 	for _, r := range requests {
-		if r.Host != m.Host {
+		if r.Node != m.Node {
 			continue
 		}
 		if p := r.blocker(g); p.Exists() {

@@ -30,16 +30,16 @@ func TestOnlyAControlPlaneThatIsInTheWayHasAWait(t *testing.T) {
 		"a node without its members":     {func(s *state) { s.Status.Hosts[0].Name = "host-3" }, ""},
 		"a paused maintenance":           {func(s *state) { s.Status.Phase = v1alpha1.MaintenancePaused }, ""},
 		"an aborted maintenance":         {func(s *state) { s.Spec.Abort = true }, ""},
-		"a node with another blocker":    {func(s *state) { s.Groups[0].Members[1].Phase = v1alpha1.MemberHealthy; delete(s.Hosts, "host-0") }, ""},
+		"a node with another blocker":    {func(s *state) { s.Groups[0].Members[1].Phase = v1alpha1.MemberHealthy; delete(s.Nodes, "host-0") }, ""},
 		"downtime that is allowed":       {func(s *state) { s.Spec.AllowDowntime = true; s.Groups[0].Members = s.Groups[0].Members[:1] }, ""},
 		"a node that is also cordoned": {
-			func(s *state) { s.Hosts["host-0"].Spec.Unschedulable = true }, "the drain of host-0 waits: member prod-1 of prod is off; power it on",
+			func(s *state) { s.Nodes["host-0"].Spec.Unschedulable = true }, "the drain of host-0 waits: member prod-1 of prod is off; power it on",
 		},
 	} {
 		s := blockedState(v1alpha1.StopOnFailure)
 		c.edit(s)
 		var got string
-		for _, w := range Waits(s.Groups[0], s.Hosts, Requests(*s.HostMaintenance)) {
+		for _, w := range Waits(s.Groups[0], s.Nodes, Requests(*s.HostMaintenance)) {
 			got += w.String()
 		}
 		require.Equal(t, c.want, got, name)

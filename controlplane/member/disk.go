@@ -135,7 +135,7 @@ func (o *Objects) ClaimNames() []string {
 // and removes the entry in migratedVolumes when it has succeeded.
 func (o *Objects) disks() []Disk {
 	disks := DisksOf(o.spec())
-	if o.instance() == "" {
+	if o.vmiUID() == "" {
 		return disks
 	}
 	for _, v := range o.VMI.Status.MigratedVolumes {
@@ -147,8 +147,8 @@ func (o *Objects) disks() []Disk {
 	return disks
 }
 
-// instance returns the UID of the active VMI, or "".
-func (o *Objects) instance() types.UID {
+// vmiUID returns the UID of the active VMI, or "".
+func (o *Objects) vmiUID() types.UID {
 	if o.VMI == nil || o.VMI.IsFinal() {
 		return ""
 	}

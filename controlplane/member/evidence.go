@@ -120,7 +120,7 @@ func (a *assessment) findClaim(d *Disk) {
 		d.known = a.Previous.Disks[i]
 	}
 	hasHistory := a.isManaged() && !a.replaced
-	if hasHistory && a.VM == nil && a.instance() == "" {
+	if hasHistory && a.VM == nil && a.vmiUID() == "" {
 		if last := a.lastClaim(d); last != nil && last.Name != d.ClaimName {
 			d.specClaim, d.ClaimName = d.ClaimName, last.Name
 		}
@@ -256,7 +256,7 @@ func (e *Evidence) Remember(status *v1alpha1.MemberStatus, vm *kubevirtv1.Virtua
 		case d.isLost():
 			status.Disks = append(status.Disks, cmp.Or(d.known, seen))
 		case d.current != Record{}:
-			seen.UID, seen.Instance = d.Claim.UID, e.objects.instance()
+			seen.UID, seen.Instance = d.Claim.UID, e.objects.vmiUID()
 			status.Disks = append(status.Disks, seen)
 		}
 	}

@@ -35,7 +35,7 @@ func stoppedMember(record string, edits ...edit) *member.Objects {
 	plane := fixture.ControlPlane("cp1")
 	plane.Plane.Status.Members = nil
 	plane.Claims[root].Annotations = map[string]string{member.RecordAnnotation: record}
-	o := &member.Objects{Name: "prod-0", Plane: plane.Plane, VM: &plane.Machines[0], Claims: plane.Claims}
+	o := &member.Objects{Name: "prod-0", Plane: plane.Plane, VM: &plane.VMs[0], Claims: plane.Claims}
 	for _, change := range edits {
 		change(o)
 	}
@@ -43,7 +43,7 @@ func stoppedMember(record string, edits ...edit) *member.Objects {
 }
 
 func hasRun(o *member.Objects)   { o.VM.Status.ObservedGeneration = 1 }
-func runs(o *member.Objects)     { o.VMI = &fixture.ControlPlane("cp1").Instances[0] }
+func runs(o *member.Objects)     { o.VMI = &fixture.ControlPlane("cp1").VMIs[0] }
 func noVM(o *member.Objects)     { o.VM = nil }
 func timedOut(o *member.Objects) { o.Plane.Spec.Health.InstallTimeout = "30m" }
 

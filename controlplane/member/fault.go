@@ -73,7 +73,7 @@ func (a *assessment) lacksRecord(d *Disk) bool {
 // hasMigrated reports whether the VMI that ran on the known claim now runs on another. Only a storage migration does
 // that, and until it has succeeded the disk's claim is its source.
 func (a *assessment) hasMigrated(d *Disk) bool {
-	return d.known.Instance != "" && d.known.Instance == a.instance() && d.ClaimName != d.known.ClaimName
+	return d.known.Instance != "" && d.known.Instance == a.vmiUID() && d.ClaimName != d.known.ClaimName
 }
 
 // isCopy reports whether the claim was filled from a snapshot, a backup or a clone, and has not been accepted since.

@@ -40,7 +40,7 @@ type Facts struct {
 	pods        []corev1.Pod
 	vms         []kubevirtv1.VirtualMachine
 	pvcs        []corev1.PersistentVolumeClaim
-	budgets     []policyv1.PodDisruptionBudget
+	pdbs        []policyv1.PodDisruptionBudget
 	quotas      []corev1.ResourceQuota
 	limitRanges []corev1.LimitRange
 	// namesakes are the VMs that have a member's name, but not the label.
@@ -167,7 +167,7 @@ func (f *Facts) readNamespace(ctx context.Context, source Source) (err error) {
 	reader := source.Reader
 	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
-	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, ns), appendTo(&f.budgets))
+	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, ns), appendTo(&f.pdbs))
 	// Read claims before VMs, because a claim looks used if it names a VM that is not in the list.
 	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
 	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns), f.addVM)

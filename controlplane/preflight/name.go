@@ -15,8 +15,8 @@ import (
 
 // checkNames returns a result for the objects that already have a name that the control plane needs.
 func (f *Facts) checkNames() (r Report) {
-	for i := range f.budgets {
-		if f.budgets[i].Name == f.plane.Name && vmpolicy.IsForeign(f.plane, &f.budgets[i]) {
+	for i := range f.pdbs {
+		if f.pdbs[i].Name == f.plane.Name && vmpolicy.IsForeign(f.plane, &f.pdbs[i]) {
 			// The controller creates the VMs regardless.
 			r = append(r, nameTaken("PodDisruptionBudget", f.plane.Name).WithFix(fixName).unrelatedToStart())
 		}

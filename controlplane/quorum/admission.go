@@ -27,7 +27,7 @@ func (a Admissions) Current(now time.Time) Admissions {
 func (a Admissions) Mark(groups []*Group) {
 	for _, g := range groups {
 		for _, m := range g.Members {
-			_, admitted := a[m.Instance]
+			_, admitted := a[m.VMIUID]
 			m.Evicting = admitted && m.MayVote()
 		}
 	}

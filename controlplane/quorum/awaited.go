@@ -20,17 +20,17 @@ import (
 const rebootTime = 30 * time.Minute
 
 // Awaited reports whether m is unschedulable while a node where it could run is under maintenance.
-func (h Hosts) Awaited(g *Group, m *Member) bool { return len(h.AwaitedNodes(g, m)) > 0 }
+func (nodes Nodes) Awaited(g *Group, m *Member) bool { return len(nodes.AwaitedNodes(g, m)) > 0 }
 
 // AwaitedNodes returns the sorted names of those nodes.
-func (h Hosts) AwaitedNodes(g *Group, m *Member) []string {
-	return h.vacantNodes(g, m, func(name string) bool { return IsClosed(h[name]) && !h.hasFailed(name, g.observedAt) })
+func (nodes Nodes) AwaitedNodes(g *Group, m *Member) []string {
+	return nodes.vacantNodes(g, m, func(name string) bool { return IsClosed(nodes[name]) && !nodes.hasFailed(name, g.observedAt) })
 }
 
 // UnderMaintenance reports whether a node for VMs is closed and has not failed.
-func (h Hosts) UnderMaintenance(now time.Time) bool {
-	for name, node := range h {
-		if IsClosed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !h.hasFailed(name, now) {
+func (nodes Nodes) UnderMaintenance(now time.Time) bool {
+	for name, node := range nodes {
+		if IsClosed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !nodes.hasFailed(name, now) {
 			return true
 		}
 	}
@@ -39,27 +39,27 @@ func (h Hosts) UnderMaintenance(now time.Time) bool {
 
 // Drained reports whether maintenance alone explains that m is down. It does not if m could run on a node that has failed,
 // whatever else is cordoned.
-func (h Hosts) Drained(g *Group, m *Member) bool {
+func (nodes Nodes) Drained(g *Group, m *Member) bool {
 	if m.Phase == v1alpha1.MemberStopping {
-		return m.isInTransit() && h.Cordoned(m.Host) && !h.OutOfService(m.Host)
+		return m.isInTransit() && nodes.Cordoned(m.Node) && !nodes.OutOfService(m.Node)
 	}
-	return len(h.failedNodes(g, m)) == 0 && h.Awaited(g, m)
+	return len(nodes.failedNodes(g, m)) == 0 && nodes.Awaited(g, m)
 }
 
 // failedNodes returns those on which an unschedulable member could otherwise run.
-func (h Hosts) failedNodes(g *Group, m *Member) []string {
-	return h.vacantNodes(g, m, func(name string) bool { return h.hasFailed(name, g.observedAt) })
+func (nodes Nodes) failedNodes(g *Group, m *Member) []string {
+	return nodes.vacantNodes(g, m, func(name string) bool { return nodes.hasFailed(name, g.observedAt) })
 }
 
 // hasFailed gives a node time to reboot only if it is closed, because nobody has planned for any other to go down.
-func (h Hosts) hasFailed(name string, now time.Time) bool {
-	if h.OutOfService(name) {
+func (nodes Nodes) hasFailed(name string, now time.Time) bool {
+	if nodes.OutOfService(name) {
 		return true
 	}
-	if h.Ready(name) {
+	if nodes.Ready(name) {
 		return false
 	}
-	return !IsClosed(h[name]) || !now.Before(rebootDeadline(h[name]))
+	return !IsClosed(nodes[name]) || !now.Before(rebootDeadline(nodes[name]))
 }
 
 // rebootDeadline returns when a node that is not ready has been so for too long.
@@ -74,21 +74,21 @@ func rebootDeadline(node *corev1.Node) time.Time {
 }
 
 // nextRebootDeadline returns when the first of the nodes that m waits for would count as failed, or the zero time.
-func (h Hosts) nextRebootDeadline(g *Group, m *Member) (deadline time.Time) {
-	for _, name := range h.AwaitedNodes(g, m) {
-		if !h.Ready(name) {
-			deadline = sooner(deadline, rebootDeadline(h[name]))
+func (nodes Nodes) nextRebootDeadline(g *Group, m *Member) (deadline time.Time) {
+	for _, name := range nodes.AwaitedNodes(g, m) {
+		if !nodes.Ready(name) {
+			deadline = sooner(deadline, rebootDeadline(nodes[name]))
 		}
 	}
 	return deadline
 }
 
 // vacantNodes returns the matching nodes on which an unschedulable member could run once they are back in service.
-func (h Hosts) vacantNodes(g *Group, m *Member, match func(name string) bool) (names []string) {
+func (nodes Nodes) vacantNodes(g *Group, m *Member, match func(name string) bool) (names []string) {
 	if !m.Unschedulable {
 		return nil
 	}
-	for name, node := range h {
+	for name, node := range nodes {
 		if !match(name) || len(g.On(name)) > 0 || !m.reachesDisksOn(node) {
 			continue
 		}
@@ -144,11 +144,11 @@ func (m *Member) reachesDisksOn(node *corev1.Node) bool {
 }
 
 // WithDisksOf returns the node that has the member's local disks, or "" if several nodes or none can reach them.
-func (h Hosts) WithDisksOf(m *Member) string {
+func (nodes Nodes) WithDisksOf(m *Member) string {
 	if m.volumeAffinity == nil {
 		return ""
 	}
-	names := slices.DeleteFunc(slices.Collect(maps.Keys(h)), func(name string) bool { return !m.reachesDisksOn(h[name]) })
+	names := slices.DeleteFunc(slices.Collect(maps.Keys(nodes)), func(name string) bool { return !m.reachesDisksOn(nodes[name]) })
 	if len(names) != 1 {
 		return ""
 	}

@@ -19,36 +19,36 @@ var observedAt = fixture.Started.Add(5 * time.Hour)
 // withPendingMember leaves prod-0 unschedulable, and host-0 and host-3 without a member. host-3 does not suit it.
 func withPendingMember() *quorum.Objects {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+	o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
 		Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: corev1.PodReasonUnschedulable}},
 	}
 	o.Launchers[0].Spec = corev1.PodSpec{NodeSelector: map[string]string{kubevirtv1.NodeSchedulable: "true"}}
-	o.Hosts["host-3"] = fixture.Host(3)
+	o.Nodes["host-3"] = fixture.Node(3)
 	taint("host-3", "other-team")(o)
 	return o
 }
 
 func cordon(host string) edit {
-	return func(o *quorum.Objects) { o.Hosts[host].Spec.Unschedulable = true }
+	return func(o *quorum.Objects) { o.Nodes[host].Spec.Unschedulable = true }
 }
 
 func taint(host, key string) edit {
 	return func(o *quorum.Objects) {
-		o.Hosts[host].Spec.Taints = append(o.Hosts[host].Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
+		o.Nodes[host].Spec.Taints = append(o.Nodes[host].Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
 	}
 }
 
 // notReadyFor marks host-0 as Kubernetes and KubeVirt do.
 func notReadyFor(d time.Duration) edit {
 	return func(o *quorum.Objects) {
-		node := o.Hosts["host-0"]
+		node := o.Nodes["host-0"]
 		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.NewTime(observedAt.Add(-d))}}
 		node.Labels[kubevirtv1.NodeSchedulable] = "false"
 		taint("host-0", corev1.TaintNodeUnreachable)(o)
 	}
 }
 
-func suitableSpare(o *quorum.Objects) { o.Hosts["host-3"].Spec.Taints = nil }
+func suitableSpare(o *quorum.Objects) { o.Nodes["host-3"].Spec.Taints = nil }
 
 func localDisk(o *quorum.Objects) {
 	onHost := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{"host-0"}}
@@ -79,8 +79,8 @@ func TestMemberWaitsOnlyForANodeWhereItCouldRun(t *testing.T) {
 			change(o)
 		}
 		g := quorum.Observe(o, observedAt)
-		require.Equal(t, c.awaited, o.Hosts.AwaitedNodes(g, g.Members[0]), name)
-		require.Equal(t, c.failed, o.Hosts.Failed(g), name)
+		require.Equal(t, c.awaited, o.Nodes.AwaitedNodes(g, g.Members[0]), name)
+		require.Equal(t, c.failed, o.Nodes.Failed(g), name)
 	}
 }
 
@@ -94,7 +94,7 @@ func TestStatusIsDueAgainWhenARebootHasTakenTooLong(t *testing.T) {
 func TestRemedyForAnIOErrorIsToRepairTheStorage(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	paused := kubevirtv1.VirtualMachineInstanceCondition{Type: kubevirtv1.VirtualMachineInstancePaused, Status: corev1.ConditionTrue, Reason: "PausedIOError"}
-	o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, paused)
+	o.VMIs[0].Status.Conditions = append(o.VMIs[0].Status.Conditions, paused)
 	g := quorum.Observe(o, observedAt)
 	require.Contains(t, g.CheckRestart(g.Members[1]).String(), "paused after an I/O error; repair its storage")
 	require.False(t, g.Members[0].Hangs())
@@ -103,10 +103,10 @@ func TestRemedyForAnIOErrorIsToRepairTheStorage(t *testing.T) {
 func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 	own := cordon("host-0")
 	held := func(o *quorum.Objects) {
-		o.Hosts["host-0"].Annotations = map[string]string{markers.CordonedBy: "kernel"}
+		o.Nodes["host-0"].Annotations = map[string]string{markers.CordonedBy: "kernel"}
 	}
 	full := func(o *quorum.Objects) {
-		o.Instances[0].Status.Conditions[0].Message = "0/4 nodes are available: 1 Insufficient devices.kubevirt.io/kvm, 3 Insufficient memory. preemption: not eligible"
+		o.VMIs[0].Status.Conditions[0].Message = "0/4 nodes are available: 1 Insufficient devices.kubevirt.io/kvm, 3 Insufficient memory. preemption: not eligible"
 	}
 	for want, edits := range map[string][]edit{
 		"no node is available with enough devices.kubevirt.io/kvm or memory; move":      {full},

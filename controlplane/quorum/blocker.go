@@ -205,7 +205,7 @@ func (g *Group) nodeBlocker(host string) *blocker {
 // drain evicts that one first.
 func (g *Group) blockerInItsTurn(m *Member) *blocker {
 	b := g.drainBlocker(m)
-	waitsOnSameNode := b != nil && b.awaited != nil && b.awaited.Host == m.Host
+	waitsOnSameNode := b != nil && b.awaited != nil && b.awaited.Node == m.Node
 	if !waitsOnSameNode || g.drainBlocker(b.awaited) != nil {
 		return b
 	}
@@ -220,7 +220,7 @@ func (g *Group) blockerInItsTurn(m *Member) *blocker {
 func (g *Group) CheckNodes() (reason string, p problem.Problem) {
 	var first *blocker
 	for _, m := range g.Members {
-		b := g.nodeBlocker(m.Host)
+		b := g.nodeBlocker(m.Node)
 		if b.isLasting() {
 			return b.reason, b.explain(time.Time{})
 		}

@@ -20,7 +20,7 @@ import (
 func withStrategy(strategy kubevirtv1.VirtualMachineRunStrategy, members ...int) edit {
 	return func(o *quorum.Objects) {
 		for _, i := range members {
-			o.Machines[i].Spec.RunStrategy = &strategy
+			o.VMs[i].Spec.RunStrategy = &strategy
 		}
 	}
 }
@@ -30,24 +30,24 @@ func withVerdict(fields string) edit {
 	return func(o *quorum.Objects) {
 		o.Plane.Spec.Health.Target = &v1alpha1.Target{}
 		own := fields
-		for i := range o.Machines {
-			o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q%s}`, o.Instances[i].UID, own)
+		for i := range o.VMs {
+			o.VMs[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v":1,"instance":%q%s}`, o.VMIs[i].UID, own)
 			own = ""
 		}
 	}
 }
 
 func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
-	noAgent := func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }
+	noAgent := func(o *quorum.Objects) { o.VMIs[0].Status.Conditions = nil }
 	for name, c := range map[string]struct {
 		edits          []edit
 		reason, remedy string
 	}{
 		"sound":                {nil, "NoMemberBlocked", ""},
 		"all shutting down":    {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0, 1, 2)}, "NoMemberBlocked", ""},
-		"two on one node":      {[]edit{func(o *quorum.Objects) { o.Instances[1].Status.NodeName = "host-0" }}, "NoMemberBlocked", ""},
+		"two on one node":      {[]edit{func(o *quorum.Objects) { o.VMIs[1].Status.NodeName = "host-0" }}, "NoMemberBlocked", ""},
 		"one shutting down":    {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0)}, "MemberRestarting", "wait until it is healthy"},
-		"one off":              {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0), func(o *quorum.Objects) { o.Instances = o.Instances[1:] }}, "MemberUnavailable", "power it on"},
+		"one off":              {[]edit{withStrategy(kubevirtv1.RunStrategyHalted, 0), func(o *quorum.Objects) { o.VMIs = o.VMIs[1:] }}, "MemberUnavailable", "power it on"},
 		"no agent":             {[]edit{noAgent}, "MemberUnavailable", "qemu-guest-agent"},
 		"installing":           {[]edit{noAgent, func(o *quorum.Objects) { o.Plane.Status.Members[0].Installed = false }}, "MemberInstalling", "installation has finished"},
 		"etcd is down":         {[]edit{withVerdict(`,"problem":"etcd is down"`)}, "MemberUnavailable", "check its etcd, API server and kubelet"},
@@ -58,15 +58,15 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 		"not connected":        {[]edit{withoutConsent}, "TargetClusterNotConnected", "kubevirt-redfish connect"},
 		"degraded Node":        {[]edit{withVerdict(`,"updating":"degraded","machineConfig":"Degraded"`)}, "TargetClusterUpdating", "MachineConfigPool master"},
 		"clone": {[]edit{noAgent, func(o *quorum.Objects) {
-			clone := o.Instances[0].DeepCopy()
+			clone := o.VMIs[0].DeepCopy()
 			clone.Name, clone.Status.NodeName = "copy", "host-1"
-			o.Instances = append(o.Instances, *clone)
+			o.VMIs = append(o.VMIs, *clone)
 		}}, "MemberInstalling", "remove the label vcp-cluster"},
 		"single member": {[]edit{func(o *quorum.Objects) {
-			o.Plane.Spec.Replicas, o.Machines, o.Instances = 1, o.Machines[:1], o.Instances[:1]
+			o.Plane.Spec.Replicas, o.VMs, o.VMIs = 1, o.VMs[:1], o.VMIs[:1]
 		}}, "DowntimeNotAllowed", "set allowDowntime"},
 		"pending storage migration": {[]edit{func(o *quorum.Objects) {
-			o.Instances[0].Status.MigratedVolumes = []kubevirtv1.StorageMigratedVolumeInfo{{
+			o.VMIs[0].Status.MigratedVolumes = []kubevirtv1.StorageMigratedVolumeInfo{{
 				VolumeName: "root", SourcePVCInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: "prod-0-root"},
 				DestinationPVCInfo: &kubevirtv1.PersistentVolumeClaimInfo{ClaimName: "fast"},
 			}}
@@ -85,9 +85,9 @@ func TestEveryViewShowsTheSameDrainDecisionWithARemedy(t *testing.T) {
 
 		var refusals []string
 		for _, m := range g.Members {
-			drains := quorum.Drains{Groups: []*quorum.Group{g}, Hosts: quorum.Hosts{m.Host: {Spec: corev1.NodeSpec{Unschedulable: true}}}}
+			drains := quorum.Drains{Groups: []*quorum.Group{g}, Nodes: quorum.Nodes{m.Node: {Spec: corev1.NodeSpec{Unschedulable: true}}}}
 			if refusal := drains.Check(g, m).String(); m.MayVote() {
-				require.Equal(t, g.CheckNode(m.Host).String(), refusal, name)
+				require.Equal(t, g.CheckNode(m.Node).String(), refusal, name)
 				refusals = append(refusals, refusal)
 			}
 		}
@@ -106,10 +106,10 @@ func TestEveryPhaseThatBlocksHasARemedy(t *testing.T) {
 func TestMembersThatShutDownTogetherHaveNotFailed(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	withStrategy(kubevirtv1.RunStrategyHalted, 0, 1, 2)(o)
-	o.Instances = o.Instances[1:]
+	o.VMIs = o.VMIs[1:]
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Equal(t, quorum.Stopped, g.State())
-	require.Zero(t, o.Hosts.Failed(g))
+	require.Zero(t, o.Nodes.Failed(g))
 }
 
 func TestOldVMOfAReplacedMemberIsDownOnceThatIsRecorded(t *testing.T) {
@@ -131,7 +131,7 @@ func TestOldVMOfAReplacedMemberIsDownOnceThatIsRecorded(t *testing.T) {
 	migrating := observeEdited(withReplacement, func(o *quorum.Objects) { o.Launchers = append(o.Launchers, o.Launchers[0]) })
 	require.False(t, migrating.Members[0].CountedPhase().Votes())
 
-	newVM := observeEdited(withReplacement, func(o *quorum.Objects) { o.Machines[0].UID = "new" })
+	newVM := observeEdited(withReplacement, func(o *quorum.Objects) { o.VMs[0].UID = "new" })
 	require.True(t, newVM.Members[0].Healthy())
 }
 

@@ -11,7 +11,7 @@ import (
 // itself, and is the way out if the log has missed the disk's boot.
 func (m *Member) checkBoot(isConnected bool) {
 	sequence := member.BootSequence(&m.VMI.Spec)
-	guest := sequence.Guest(string(m.Instance), member.InstallationOf(m.VM))
+	guest := sequence.Guest(string(m.VMIUID), member.InstallationOf(m.VM))
 	targetDecides := isConnected && !sequence.BootsInstallerFirst()
 	m.Installer = guest == bootorder.GuestInstaller && !targetDecides
 	isInDoubt := guest == bootorder.GuestUnknown && !targetDecides

@@ -14,18 +14,18 @@ import (
 
 func TestInstalledControlPlaneThatIsNotConnectedHoldsDrainsAndRolloutsBack(t *testing.T) {
 	execProbe := func(o *quorum.Objects) {
-		for i := range o.Instances {
-			o.Instances[i].Spec.ReadinessProbe = &kubevirtv1.Probe{Handler: kubevirtv1.Handler{Exec: &corev1.ExecAction{Command: []string{"etcdctl"}}}}
+		for i := range o.VMIs {
+			o.VMIs[i].Spec.ReadinessProbe = &kubevirtv1.Probe{Handler: kubevirtv1.Handler{Exec: &corev1.ExecAction{Command: []string{"etcdctl"}}}}
 		}
 	}
 	stalled := func(o *quorum.Objects) {
 		o.Plane.Status.Members, o.Plane.Spec.Health.InstallTimeout = nil, "20m"
-		for i := range o.Instances {
-			o.Instances[i].Status.Conditions = nil
+		for i := range o.VMIs {
+			o.VMIs[i].Status.Conditions = nil
 		}
 	}
 	paused := func(o *quorum.Objects) {
-		o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})
+		o.VMIs[0].Status.Conditions = append(o.VMIs[0].Status.Conditions, kubevirtv1.VirtualMachineInstanceCondition{Type: "Paused", Status: "True"})
 	}
 	const held = problem.TargetNotConnected
 	for name, c := range map[string]struct {
@@ -37,7 +37,7 @@ func TestInstalledControlPlaneThatIsNotConnectedHoldsDrainsAndRolloutsBack(t *te
 		"exec probe":                  {held, []edit{execProbe}},
 		"paused":                      {held, []edit{paused}},
 		"outside the list":            {held, []edit{outOfScope}},
-		"two members on the node":     {held, []edit{func(o *quorum.Objects) { o.Instances[1].Status.NodeName = "host-0" }}},
+		"two members on the node":     {held, []edit{func(o *quorum.Objects) { o.VMIs[1].Status.NodeName = "host-0" }}},
 		"another rule is accepted":    {held, []edit{func(o *quorum.Objects) { o.Plane.Spec.AcceptedRules = []string{"pinned-disk"} }}},
 		"the rule is accepted":        {"", []edit{func(o *quorum.Objects) { o.Plane.Spec.AcceptedRules = []string{"etcd-health"} }}},
 		"connected":                   {"", []edit{withVerdict("")}},

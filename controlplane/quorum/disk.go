@@ -40,7 +40,7 @@ func (o *Objects) diskRemedy(m *Member) string {
 	}
 	// Nothing can replace an unmanaged or single member, but its node must not stay blocked.
 	if m.MayVote() {
-		return giveUp + "`kubevirt-redfish override " + m.Host + " --control-plane " + o.Namespace + "/" + o.Name + " --reason TEXT`"
+		return giveUp + "`kubevirt-redfish override " + m.Node + " --control-plane " + o.Namespace + "/" + o.Name + " --reason TEXT`"
 	}
 	return "restore the disk"
 }

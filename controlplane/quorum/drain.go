@@ -13,7 +13,7 @@ import (
 // Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.
 type Drains struct {
 	Groups []*Group
-	Hosts  Hosts
+	Nodes  Nodes
 	// Now adds durations to messages. Leave it zero for stable texts.
 	Now time.Time
 }
@@ -25,7 +25,7 @@ type Drains struct {
 // close a cycle.
 func (d Drains) Check(g *Group, m *Member) problem.Problem {
 	// Outside a drain, only the member's own control plane matters.
-	if !d.Hosts.Cordoned(m.Host) {
+	if !d.Nodes.Cordoned(m.Node) {
 		return g.evictionBlocker(m).explain(d.Now)
 	}
 	if !m.MayVote() {
@@ -35,11 +35,11 @@ func (d Drains) Check(g *Group, m *Member) problem.Problem {
 		return b.explain(d.Now)
 	}
 	// The recovery of this member may be what the others wait for.
-	mayRecoverElsewhere := !m.Healthy() && d.Hosts.Spare(g, m)
+	mayRecoverElsewhere := !m.Healthy() && d.Nodes.Spare(g, m)
 	mayGoOutOfTurn := m.Override.IsUnconditional() || mayRecoverElsewhere
-	if b := d.nodeBlocker(m.Host); b != nil && !mayGoOutOfTurn && !g.isLeftToKubeVirt(m, b) {
+	if b := d.nodeBlocker(m.Node); b != nil && !mayGoOutOfTurn && !g.isLeftToKubeVirt(m, b) {
 		other := b.explain(d.Now)
-		detail := "the drain of " + m.Host + " waits for its turn: in namespace " + b.group.Namespace + ", " + other.Detail
+		detail := "the drain of " + m.Node + " waits for its turn: in namespace " + b.group.Namespace + ", " + other.Detail
 		return problem.New(problem.AwaitingTurn, detail, other.Remedy)
 	}
 	return d.checkLatecomers(m)
@@ -49,7 +49,7 @@ func (d Drains) Check(g *Group, m *Member) problem.Problem {
 // evictions of a control plane that has neither the guard nor a PDB.
 func (d Drains) nodeBlocker(host string) (first *blocker) {
 	for _, g := range d.Groups {
-		if !g.Guarded && len(g.Budgets) == 0 {
+		if !g.Guarded && len(g.PDBs) == 0 {
 			continue
 		}
 		b := g.nodeBlocker(host)
@@ -71,9 +71,9 @@ func (d Drains) checkLatecomers(m *Member) problem.Problem {
 		return problem.None
 	}
 	for _, g := range d.Groups {
-		for _, other := range g.On(m.Host) {
+		for _, other := range g.On(m.Node) {
 			if other.MayVote() && other.Override == nil && IsLatecomer(other.Pod) {
-				detail := "member " + other.Name + " of " + g.String() + " has started on " + m.Host + " during its drain, and must leave first"
+				detail := "member " + other.Name + " of " + g.String() + " has started on " + m.Node + " during its drain, and must leave first"
 				return problem.New(problem.StartedDuringDrain, detail, "wait until the controller has evicted it")
 			}
 		}
@@ -86,7 +86,7 @@ func (d Drains) waitsOf(host string) (all []*blocker) {
 	for _, g := range d.Groups {
 		for _, m := range g.On(host) {
 			b := g.evictionBlocker(m)
-			waitsForAnotherNode := b != nil && b.awaited != nil && b.awaited.Host != host
+			waitsForAnotherNode := b != nil && b.awaited != nil && b.awaited.Node != host
 			if g.Guarded && waitsForAnotherNode {
 				all = append(all, b)
 			}
@@ -101,11 +101,11 @@ type Deadlock []string
 
 // Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails on a cordoned node can.
 func (d Drains) Deadlock() Deadlock {
-	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Hosts)), func(host string) bool { return !IsClosed(d.Hosts[host]) })
+	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !IsClosed(d.Nodes[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, b := range d.waitsOf(host) {
-			awaited[host] = append(awaited[host], d.Hosts.AwaitedNodes(b.group, b.awaited)...)
+			awaited[host] = append(awaited[host], d.Nodes.AwaitedNodes(b.group, b.awaited)...)
 		}
 	}
 	return findCycle(hosts, awaited)

@@ -48,7 +48,7 @@ func (g *Group) CheckEvacuation(m *Member, drained ...string) problem.Problem {
 	}
 	b := g.phaseBlocker(m)
 	isShutDown := b != nil && g.acceptsDowntime(b)
-	if m.Override != nil || g.BudgetBlocks(m) || isShutDown {
+	if m.Override != nil || g.PDBBlocks(m) || isShutDown {
 		return problem.None
 	}
 	return p
@@ -71,7 +71,7 @@ func (g *Group) isLeftToKubeVirt(m *Member, b *blocker) bool {
 }
 
 // hasMigrationTarget goes by labels, taints and anti-affinity. It assumes that the node has room and a suitable CPU, until the
-// scheduler has found otherwise. Unlike [Hosts.Spare], it accepts a node with another member if the scheduler does.
+// scheduler has found otherwise. Unlike [Nodes.Spare], it accepts a node with another member if the scheduler does.
 func (g *Group) hasMigrationTarget(m *Member, drained []string) bool {
 	if m.hasUnschedulablePod {
 		return false
@@ -81,9 +81,9 @@ func (g *Group) hasMigrationTarget(m *Member, drained []string) bool {
 	if target.Labels[kubevirtv1.MigrationJobLabel] != "" {
 		target.Spec.NodeSelector = m.VMI.Spec.NodeSelector
 	}
-	for name, node := range g.hosts {
-		isLeft := name == m.Host || slices.Contains(drained, name)
-		isInService := g.hosts.Ready(name) && !g.hosts.Cordoned(name)
+	for name, node := range g.nodes {
+		isLeft := name == m.Node || slices.Contains(drained, name)
+		isInService := g.nodes.Ready(name) && !g.nodes.Cordoned(name)
 		if !isLeft && isInService && canSchedule(node, &target) && !g.repels(&target, node) {
 			return true
 		}
@@ -104,7 +104,7 @@ func (g *Group) repels(pod *corev1.Pod, node *corev1.Node) bool {
 			continue
 		}
 		isInDomain := func(m *Member) bool {
-			return g.hosts[m.Host] != nil && g.hosts[m.Host].Labels[term.TopologyKey] == domain
+			return g.nodes[m.Node] != nil && g.nodes[m.Node].Labels[term.TopologyKey] == domain
 		}
 		isAvoided := func(m *Member) bool {
 			return m.Pod != nil && isInDomain(m) && selector.Matches(labels.Set(m.Pod.Labels))

@@ -14,7 +14,7 @@ import (
 // migratingPlane returns a control plane whose first member KubeVirt would migrate. Each node has one of its members.
 func migratingPlane() *quorum.Objects {
 	o := fixture.ControlPlane("cp1")
-	vmi := &o.Instances[0]
+	vmi := &o.VMIs[0]
 	vmi.Spec.EvictionStrategy = new(kubevirtv1.EvictionStrategyLiveMigrate)
 	vmi.Status.Conditions = append(vmi.Status.Conditions,
 		kubevirtv1.VirtualMachineInstanceCondition{Type: kubevirtv1.VirtualMachineInstanceIsMigratable, Status: corev1.ConditionTrue})
@@ -23,17 +23,17 @@ func migratingPlane() *quorum.Objects {
 }
 
 func TestMigrationNeedsANodeThatTakesTheMember(t *testing.T) {
-	spare := func(o *quorum.Objects) { o.Hosts["host-3"] = fixture.Host(3) }
+	spare := func(o *quorum.Objects) { o.Nodes["host-3"] = fixture.Node(3) }
 	pinned := func(o *quorum.Objects) {
 		o.Launchers[0].Spec.NodeSelector = map[string]string{corev1.LabelHostname: "host-0"}
 	}
 	zones := func(ofSpare string) edit {
 		return func(o *quorum.Objects) {
 			o.Launchers[0].Spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution[0].TopologyKey = "zone"
-			for name, node := range o.Hosts {
+			for name, node := range o.Nodes {
 				node.Labels["zone"] = name
 			}
-			o.Hosts["host-3"].Labels["zone"] = ofSpare
+			o.Nodes["host-3"].Labels["zone"] = ofSpare
 		}
 	}
 	for name, c := range map[string]struct {
@@ -43,8 +43,8 @@ func TestMigrationNeedsANodeThatTakesTheMember(t *testing.T) {
 		"every node has a member": {nil, true},
 		"members may share nodes": {[]edit{func(o *quorum.Objects) { o.Launchers[0].Spec.Affinity = nil }}, false},
 		"a free node":             {[]edit{spare}, false},
-		"it is cordoned":          {[]edit{spare, func(o *quorum.Objects) { o.Hosts["host-3"].Spec.Unschedulable = true }}, true},
-		"it is not ready":         {[]edit{spare, func(o *quorum.Objects) { o.Hosts["host-3"].Status.Conditions = nil }}, true},
+		"it is cordoned":          {[]edit{spare, func(o *quorum.Objects) { o.Nodes["host-3"].Spec.Unschedulable = true }}, true},
+		"it is not ready":         {[]edit{spare, func(o *quorum.Objects) { o.Nodes["host-3"].Status.Conditions = nil }}, true},
 		"it is not selected":      {[]edit{spare, pinned}, true},
 		"it is in a free zone":    {[]edit{spare, zones("other")}, false},
 		"it is in a peer's zone":  {[]edit{spare, zones("host-1")}, true},
@@ -74,9 +74,9 @@ func TestMigrationNeedsANodeThatTakesTheMember(t *testing.T) {
 
 func TestDrainThatKubeVirtRefusesTakesNoOtherMemberDown(t *testing.T) {
 	o := migratingPlane()
-	o.Hosts["host-0"].Spec.Unschedulable = true
+	o.Nodes["host-0"].Spec.Unschedulable = true
 	stuck, sound := quorum.Observe(o, observedAt), quorum.Observe(fixture.ControlPlane("cp2"), observedAt)
-	drains := quorum.Drains{Groups: []*quorum.Group{sound, stuck}, Hosts: o.Hosts}
+	drains := quorum.Drains{Groups: []*quorum.Group{sound, stuck}, Nodes: o.Nodes}
 
 	require.Contains(t, drains.Check(sound, sound.Members[0]).String(), "waits for its turn: in namespace cp1, member prod-0 of prod has the eviction strategy")
 	require.Zero(t, drains.Check(stuck, stuck.Members[0]), "a drain that deletes pods gets past KubeVirt")

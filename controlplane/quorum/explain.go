@@ -121,7 +121,7 @@ func (g *Group) guestRemedy(m *Member) string {
 	if p := m.RestartProblem; p.Exists() {
 		return "a restart would not restore it: " + p.String()
 	}
-	if restarted := m.Evidence.Previous.RestartedInstance; restarted != "" && restarted != m.Instance {
+	if restarted := m.Evidence.Previous.RestartedInstance; restarted != "" && restarted != m.VMIUID {
 		return "the controller has restarted it once without success, so look at its console"
 	}
 	if m.isCertainlyDown() {

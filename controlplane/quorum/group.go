@@ -34,10 +34,10 @@ type Group struct {
 	Failover *metav1.Condition
 	// OtherNodes is zero unless a target cluster is connected, and its last check is current.
 	OtherNodes OtherNodes
-	// Budgets names the PDBs that select its members.
-	Budgets []string
-	// Budgeted is true if one of them lets only one member go at a time, which it does without the guard.
-	Budgeted bool
+	// PDBs names the PDBs that select its members.
+	PDBs []string
+	// HasProtectingPDB is true if one of them lets only one member go at a time, which it does without the guard.
+	HasProtectingPDB bool
 	// PDBProblem is why those PDBs block every eviction.
 	PDBProblem problem.Problem
 
@@ -55,8 +55,8 @@ type Group struct {
 	until time.Time
 	// observedAt is the time that was passed to [Observe].
 	observedAt time.Time
-	// hosts holds the nodes that were passed to [Observe].
-	hosts Hosts
+	// nodes holds the nodes that were passed to [Observe].
+	nodes Nodes
 }
 
 // String returns NAMESPACE/NAME.

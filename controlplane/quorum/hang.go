@@ -17,7 +17,7 @@ func (g *Group) setHungSince(m *Member) {
 		return
 	}
 	m.HungSince = g.observedAt
-	if previous := &m.Evidence.Previous; previous.Instance == m.Instance && previous.HungSince != nil {
+	if previous := &m.Evidence.Previous; previous.Instance == m.VMIUID && previous.HungSince != nil {
 		m.HungSince = later(previous.HungSince.Time, readiness(m.Pod).LastTransitionTime.Time)
 	}
 }

@@ -30,13 +30,13 @@ func (o *Objects) currentVerdict(g *Group, m *Member, now time.Time) *Verdict {
 	}
 	if o.OutOfScope {
 		p := problem.New(problem.TargetOutOfScope, "its target cluster is not checked: "+outOfScope, addNamespace)
-		return &Verdict{Instance: m.Instance, Unknown: true, Problem: p}
+		return &Verdict{VMIUID: m.VMIUID, Unknown: true, Problem: p}
 	}
 	if o.haveVerdictsExpired(now) {
 		p := problem.New(problem.TargetCheckExpired, "the last target cluster health check is too old", "check that the controller runs and can update the VMs")
-		return &Verdict{Instance: m.Instance, Unknown: true, Problem: p}
+		return &Verdict{VMIUID: m.VMIUID, Unknown: true, Problem: p}
 	}
-	if verdict.Instance != m.Instance {
+	if verdict.VMIUID != m.VMIUID {
 		// With a verdict about an earlier VMI, the member is starting and not unknown.
 		p := problem.New(problem.TargetNotChecked, "waiting for the first target cluster health check", justWait)
 		return &Verdict{Unknown: verdict.Version == 0, Problem: p}
@@ -64,7 +64,7 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	}
 	m.Updating = text.Excerpt(verdict.Updating)
 	m.machineConfig = verdict.MachineConfig
-	m.Failing = verdict.findsFault(m.Instance)
+	m.Failing = verdict.findsFault(m.VMIUID)
 	// A guest that does not respond explains whatever the target cluster reports.
 	if guestProblem.Exists() {
 		return
@@ -80,8 +80,8 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 // checkMigration sets Failing if a migrating member is known not to work, and Unknown if that is in doubt. verdict may be nil.
 func (m *Member) checkMigration(verdict *Verdict) {
 	failsProbe := !m.Agentless && condition(m.VMI, kubevirtv1.VirtualMachineInstanceReady).Status == corev1.ConditionFalse
-	m.Unknown = verdict.findsFault(m.Instance) && verdict.Inconclusive
-	m.Failing = failsProbe || verdict.findsFault(m.Instance) && !m.Unknown
+	m.Unknown = verdict.findsFault(m.VMIUID) && verdict.Inconclusive
+	m.Failing = failsProbe || verdict.findsFault(m.VMIUID) && !m.Unknown
 }
 
 // expectsNoAgent is false for an installed guest that has lost its agent: that shows a hang or a reboot long before the

@@ -54,8 +54,8 @@ func TestQuorumIsLostOnlyIfAMajorityIsKnownToBeDown(t *testing.T) {
 
 func TestMigratingMemberWithAnInconclusiveVerdictIsNeitherUpNorDown(t *testing.T) {
 	g := observeWithVerdicts(`"v": 1, "inconclusive": true, "problem": "silent"`, fixture.Started.Add(time.Hour), func(o *quorum.Objects) {
-		for i := range o.Instances {
-			o.Instances[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
+		for i := range o.VMIs {
+			o.VMIs[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
 		}
 	})
 	require.Equal(t, quorum.Unknown, g.State())
@@ -68,8 +68,8 @@ func observeWithVerdicts(fields string, now time.Time, edits ...edit) *quorum.Gr
 		edit(o)
 	}
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
-	for i := range o.Machines {
-		o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"instance": %q, %s}`, o.Instances[i].UID, fields)
+	for i := range o.VMs {
+		o.VMs[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"instance": %q, %s}`, o.VMIs[i].UID, fields)
 	}
 	return quorum.Observe(o, now)
 }

@@ -23,9 +23,9 @@ type Member struct {
 	VMI *kubevirtv1.VirtualMachineInstance
 	Pod *corev1.Pod
 
-	// Instance is the UID of the active VMI, and Host its node.
-	Instance types.UID
-	Host     string
+	// VMIUID is the UID of the active VMI, and Node its node.
+	VMIUID types.UID
+	Node   string
 	// Started is when the guest started and Ready when it began to pass all checks. Each is zero until then.
 	Started, Ready time.Time
 	// HealthProblem is the failing check, or why the member is not running.
@@ -171,7 +171,7 @@ func (m *Member) installerStart() time.Time {
 
 // installerBoot returns what the server has recorded about the active VMI, or the zero value.
 func (m *Member) installerBoot() record.Installation {
-	if installation := member.InstallationOf(m.VM); installation.Describes(string(m.Instance)) {
+	if installation := member.InstallationOf(m.VM); installation.Describes(string(m.VMIUID)) {
 		return installation
 	}
 	return record.Installation{}

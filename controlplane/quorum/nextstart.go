@@ -63,7 +63,7 @@ func (o *Objects) checkNextBoot(g *Group, m *Member) problem.Problem {
 		return problem.New(problem.BootsInstaller, "its next start would boot from CD or network", remedy)
 	}
 	// Without a spare node it waits for its own in any case.
-	if o.isPinnedByISO(m) && o.Hosts.Spare(g, m) {
+	if o.isPinnedByISO(m) && o.Nodes.Spare(g, m) {
 		return localISO
 	}
 	return problem.None

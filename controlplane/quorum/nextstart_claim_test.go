@@ -16,7 +16,7 @@ import (
 // The guest does not run on this claim, so it is not among the disks whose faults are tracked.
 func TestMemberIsNotRestartedOntoAClaimThatIsBeingDeleted(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	next := &o.Machines[0].Spec.Template.Spec
+	next := &o.VMs[0].Spec.Template.Spec
 	source := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "added"}}
 	next.Volumes = append(next.Volumes, kubevirtv1.Volume{Name: "data", VolumeSource: source})
 	next.Domain.Devices.Disks = append(next.Domain.Devices.Disks, kubevirtv1.Disk{Name: "data"})
@@ -36,7 +36,7 @@ func TestMemberIsNotRestartedOntoAClaimThatIsBeingDeleted(t *testing.T) {
 
 func TestRemedyForAHangNamesNoRestartThatWouldLoseTheDisk(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[0].Status.Conditions = nil
+	o.VMIs[0].Status.Conditions = nil
 	blocker := func() string {
 		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 		return g.CheckRestart(g.Members[1]).String()
@@ -62,7 +62,7 @@ func TestSingleMemberWhoseDiskIsBeingDeletedIsNotSentToReplace(t *testing.T) {
 	g := observeEdited(asSingleMember, withDeletedClaim)
 	require.Contains(t, g.CheckNode("host-0").Remedy, "give it up with `kubevirt-redfish override host-0 --control-plane cp1/prod")
 
-	g = observeEdited(asSingleMember, withDeletedClaim, func(o *quorum.Objects) { o.Instances, o.Launchers = nil, nil })
+	g = observeEdited(asSingleMember, withDeletedClaim, func(o *quorum.Objects) { o.VMIs, o.Launchers = nil, nil })
 	require.True(t, g.Members[0].HealthProblem.Exists())
 	require.NotContains(t, g.Members[0].HealthProblem.Remedy, "replace")
 }

@@ -23,12 +23,12 @@ type Objects struct {
 	Namespace, Name string
 	// Plane is nil for an unmanaged control plane.
 	Plane     *v1alpha1.VirtualizedControlPlane
-	Machines  []kubevirtv1.VirtualMachine
-	Instances []kubevirtv1.VirtualMachineInstance
+	VMs       []kubevirtv1.VirtualMachine
+	VMIs      []kubevirtv1.VirtualMachineInstance
 	Launchers []corev1.Pod
-	// Budgets holds every PDB in the namespace.
-	Budgets []policyv1.PodDisruptionBudget
-	Hosts   Hosts
+	// PDBs holds every PDB in the namespace.
+	PDBs  []policyv1.PodDisruptionBudget
+	Nodes Nodes
 	// Claims holds, by name, the existing claims of the members' disks. If it is nil, the disks are not checked.
 	Claims map[string]*corev1.PersistentVolumeClaim
 	// ClaimsDenied is true if the reader may not read claims, so that no member is known to come back with its data.
@@ -37,7 +37,7 @@ type Objects struct {
 	// volumes in the template of a VM that has a medium in a CD-ROM drive. See [vmpolicy.ClaimName].
 	PinnedClaims map[string]bool
 	// VolumeAffinity holds, by the name of a claim, the node affinity of its volume if that has one. It should cover the
-	// disks and the EFI state of the members that are unschedulable, and for [Hosts.WithDisksOf] those of all members.
+	// disks and the EFI state of the members that are unschedulable, and for [Nodes.WithDisksOf] those of all members.
 	VolumeAffinity map[string]*corev1.NodeSelector
 	// VerdictsExpire is when the members' verdicts become too old to rely on. The zero time means never.
 	VerdictsExpire time.Time
@@ -48,11 +48,11 @@ type Objects struct {
 // Observe returns the control plane's state at now. Watches lag independently; a member whose objects disagree is not
 // healthy.
 func Observe(o *Objects, now time.Time) *Group {
-	if o.Plane != nil && len(vmpolicy.Unadopted(o.Plane, o.Machines)) > 0 { // it only shares the name of an unmanaged one
+	if o.Plane != nil && len(vmpolicy.Unadopted(o.Plane, o.VMs)) > 0 { // it only shares the name of an unmanaged one
 		o = new(*o)
 		o.Plane = nil
 	}
-	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope, observedAt: now, hosts: o.Hosts}
+	g := &Group{Namespace: o.Namespace, Name: o.Name, OutOfScope: o.OutOfScope, observedAt: now, nodes: o.Nodes}
 	health := o.healthConfig(g)
 	g.Target = health.Target
 	timing := Timing{health.Stabilization.Value(), health.StartTimeout.Value(), health.InstallTimeout.Value()}
@@ -71,7 +71,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o.setVolumeAffinity(m)
 		o.setHealth(g, m, timing)
 		m.RestartProblem = o.checkNextStart(g, m)
-		m.Override = g.overrideOn(o.Hosts[m.Host], now)
+		m.Override = g.overrideOn(o.Nodes[m.Node], now)
 		if m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
 		}
@@ -127,8 +127,8 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 	}
 	health := v1alpha1.Health{StartTimeout: "10m", InstallTimeout: "1h"}
 	var secret string
-	for i := range o.Machines {
-		annotations := o.Machines[i].Annotations
+	for i := range o.VMs {
+		annotations := o.VMs[i].Annotations
 		g.Guarded = g.Guarded || annotations[markers.Guard] == "true"
 		secret = max(secret, annotations[markers.TargetSecret])
 		if d := v1alpha1.Duration(annotations[markers.Stabilization]); d.Value() > health.Stabilization.Value() {
@@ -153,11 +153,11 @@ func (o *Objects) collectMembers(g *Group) {
 	for i := 0; o.Plane != nil && i < int(o.Plane.Spec.Replicas); i++ {
 		named(vmpolicy.NameOf(o.Plane, i))
 	}
-	for i := range o.Machines {
-		named(o.Machines[i].Name).VM = &o.Machines[i]
+	for i := range o.VMs {
+		named(o.VMs[i].Name).VM = &o.VMs[i]
 	}
-	for i := range o.Instances {
-		named(o.Instances[i].Name).VMI = &o.Instances[i]
+	for i := range o.VMIs {
+		named(o.VMIs[i].Name).VMI = &o.VMIs[i]
 	}
 	// Like the PDB, count a foreign VM with the label only while it runs.
 	g.Members = slices.DeleteFunc(g.Members, func(m *Member) bool {
@@ -187,7 +187,7 @@ func (o *Objects) restoreStatus(m *Member) {
 	m.Installed = m.Evidence.Installed || o.Plane == nil
 	m.Agentless = previous.Agentless
 	pastItsStart := []v1alpha1.MemberPhase{v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown}
-	m.WasHealthy = previous.Instance == m.Instance && slices.Contains(pastItsStart, previous.Phase)
+	m.WasHealthy = previous.Instance == m.VMIUID && slices.Contains(pastItsStart, previous.Phase)
 	if previous.InstallingSince != nil {
 		m.InstallingSince = previous.InstallingSince.Time
 	}

@@ -19,13 +19,13 @@ import (
 // checkPDBs finds the PDBs that select the members, and what they allow.
 func (o *Objects) checkPDBs(g *Group) {
 	want := vmpolicy.MinAvailable(len(g.Members))
-	for i := range o.Budgets {
-		pdb := &o.Budgets[i]
+	for i := range o.PDBs {
+		pdb := &o.PDBs[i]
 		selector, err := metav1.LabelSelectorAsSelector(pdb.Spec.Selector)
 		if err != nil || g.First(func(m *Member) bool { return selector.Matches(launcherLabels(g, m)) }) == nil {
 			continue
 		}
-		g.Budgets = append(g.Budgets, pdb.Name)
+		g.PDBs = append(g.PDBs, pdb.Name)
 
 		// A percentage or maxUnavailable needs the scale of the pods' owner, and a VMI has none.
 		have := pdb.Spec.MinAvailable
@@ -41,12 +41,12 @@ func (o *Objects) checkPDBs(g *Group) {
 		}
 		keepsAllButOne := have != nil && have.IntValue() >= want
 		if keepsAllButOne && g.isProbedBy(selector) {
-			g.Budgeted = true
+			g.HasProtectingPDB = true
 		}
 	}
-	slices.Sort(g.Budgets)
-	if len(g.Budgets) > 1 {
-		detail := fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails", strings.Join(g.Budgets, " and "), g.Name)
+	slices.Sort(g.PDBs)
+	if len(g.PDBs) > 1 {
+		detail := fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails", strings.Join(g.PDBs, " and "), g.Name)
 		g.PDBProblem = problem.New(problem.SeveralPDBs, detail, "keep only one")
 	}
 }
@@ -115,10 +115,10 @@ func (g *Group) withAllGuestsBack() *Group {
 	return &back
 }
 
-// BudgetBlocks reports whether the PDB of a managed control plane would deny the member's eviction. It does so while it
+// PDBBlocks reports whether the PDB of a managed control plane would deny the member's eviction. It does so while it
 // requires every member, and for guests without an agent, whose pods are never ready. It is not relaxed for one eviction,
 // because it must hold while the controller is down. Instead the pod is deleted when [Group.CheckRestart] allows it.
-func (g *Group) BudgetBlocks(m *Member) bool {
+func (g *Group) PDBBlocks(m *Member) bool {
 	required := max(vmpolicy.MinAvailable(len(g.Members)), g.enforcedMinAvailable)
 	if !g.OutOfScope {
 		required = max(required, g.MinAvailable()) // the controller may have raised it since it was read

@@ -30,21 +30,21 @@ var (
 	withLastEvicted edit = func(o *quorum.Objects) {
 		o.Launchers[2].DeletionTimestamp = &metav1.Time{Time: fixture.Started.Add(29 * time.Minute)}
 	}
-	withLastPending  edit = func(o *quorum.Objects) { o.Instances, o.Launchers = o.Instances[:2], o.Launchers[:2] }
-	withoutAgent     edit = func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }
+	withLastPending  edit = func(o *quorum.Objects) { o.VMIs, o.Launchers = o.VMIs[:2], o.Launchers[:2] }
+	withoutAgent     edit = func(o *quorum.Objects) { o.VMIs[0].Status.Conditions = nil }
 	withDeletedClaim edit = func(o *quorum.Objects) {
 		o.Claims["prod-0-root"].DeletionTimestamp = &metav1.Time{Time: fixture.Started}
 	}
-	withStrictPDB  edit = func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 3 }
+	withStrictPDB  edit = func(o *quorum.Objects) { o.PDBs[0].Spec.MinAvailable.IntVal = 3 }
 	withoutConsent edit = func(o *quorum.Objects) { o.Plane.Spec.AcceptedRules = nil }
 	outOfScope     edit = func(o *quorum.Objects) { o.OutOfScope = true }
 
 	asSingleMember edit = func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas, o.Plane.Spec.AllowDowntime = 1, true
-		o.Machines, o.Instances, o.Launchers = o.Machines[:1], o.Instances[:1], o.Launchers[:1]
+		o.VMs, o.VMIs, o.Launchers = o.VMs[:1], o.VMIs[:1], o.Launchers[:1]
 	}
 	withReplacement edit = func(o *quorum.Objects) {
-		record := fmt.Sprintf(`{"v":1,"member":"prod-0","stage":"Deleting","vm":%q}`, o.Machines[0].UID)
+		record := fmt.Sprintf(`{"v":1,"member":"prod-0","stage":"Deleting","vm":%q}`, o.VMs[0].UID)
 		o.Plane.Annotations = map[string]string{markers.Replacing: record}
 	}
 )
@@ -54,11 +54,11 @@ func TestPDBRequiresAllMembersWhileItCannotSeeWhyTheGuardRefuses(t *testing.T) {
 		o.Launchers[0].Status.Conditions[0].LastTransitionTime = metav1.NewTime(fixture.Started.Add(30*time.Minute - time.Second))
 	}
 	overridden := func(o *quorum.Objects) {
-		o.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes":["cp1/prod"],"until":"2030-01-01T00:00:00Z"}`}
+		o.Nodes["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes":["cp1/prod"],"until":"2030-01-01T00:00:00Z"}`}
 	}
 	leaving := func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas, o.Plane.Spec.AllowDowntime = 1, true
-		o.Machines[1].Annotations[markers.LeftEtcd], o.Machines[2].Annotations[markers.LeftEtcd] = "true", "true"
+		o.VMs[1].Annotations[markers.LeftEtcd], o.VMs[2].Annotations[markers.LeftEtcd] = "true", "true"
 	}
 	for name, c := range map[string]struct {
 		want  int
@@ -94,7 +94,7 @@ func TestPDBRequiresAllMembersWhileItCannotSeeWhyTheGuardRefuses(t *testing.T) {
 }
 
 func TestRaisedPDBBlocksOnlyWhereNoControllerLowersIt(t *testing.T) {
-	orphaned := func(o *quorum.Objects) { o.Budgets[0].OwnerReferences = nil }
+	orphaned := func(o *quorum.Objects) { o.PDBs[0].OwnerReferences = nil }
 	for name, c := range map[string]struct {
 		want  problem.Cause
 		edits []edit
@@ -117,10 +117,10 @@ func TestMemberThatMayGoIsTakenPastTheRaisedPDB(t *testing.T) {
 		"raised":                             {true, []edit{withDeadEtcd, withStrictPDB}},
 		"about to be raised":                 {true, []edit{withDeadEtcd}},
 		"about to be lowered":                {true, []edit{withStrictPDB}},
-		"lowered, but not yet in its status": {true, []edit{func(o *quorum.Objects) { o.Budgets[0].Status.DesiredHealthy = 3 }}},
+		"lowered, but not yet in its status": {true, []edit{func(o *quorum.Objects) { o.PDBs[0].Status.DesiredHealthy = 3 }}},
 	} {
 		g := observeEdited(c.edits...)
 		require.Zero(t, g.CheckRestart(g.Members[0]), name)
-		require.Equal(t, c.want, g.BudgetBlocks(g.Members[0]), name)
+		require.Equal(t, c.want, g.PDBBlocks(g.Members[0]), name)
 	}
 }

@@ -26,18 +26,18 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 	if o.isPinnedByISO(m) {
 		return localISO.Prefixed("no node is available, because ")
 	}
-	diskNode := o.Hosts.WithDisksOf(m)
+	diskNode := o.Nodes.WithDisksOf(m)
 	needs := "it needs "
 	if diskNode != "" {
 		needs = "its disks are on "
 	}
-	if awaited := o.Hosts.AwaitedNodes(g, m); len(awaited) > 0 {
-		state, remedy := o.Hosts.describeMaintenance(awaited[0])
+	if awaited := o.Nodes.AwaitedNodes(g, m); len(awaited) > 0 {
+		state, remedy := o.Nodes.describeMaintenance(awaited[0])
 		return problem.New(problem.NodeUnderMaintenance, needs+awaited[0]+", which "+state, remedy)
 	}
-	if failed := o.Hosts.failedNodes(g, m); len(failed) > 0 {
+	if failed := o.Nodes.failedNodes(g, m); len(failed) > 0 {
 		remedy := "repair that node"
-		if o.Hosts.Ready(failed[0]) {
+		if o.Nodes.Ready(failed[0]) {
 			remedy = "it is ready again, so remove its out-of-service taint"
 		} else if diskNode != "" {
 			remedy = "unless you can repair that node, replace the member"
@@ -52,7 +52,7 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 	if short != "" {
 		detail += " with enough " + short
 		remedy = "move other pods off a node that has no member of " + g.Name + ", add a node, or " + requestLess
-	} else if o.Hosts.Spare(g, m) {
+	} else if o.Nodes.Spare(g, m) {
 		remedy = seeScheduler
 	}
 	return problem.New(problem.NoNode, detail, remedy)
@@ -60,9 +60,9 @@ func (o *Objects) placementProblem(g *Group, m *Member) problem.Problem {
 
 // shortResources returns those that the scheduler names, or "" unless labels and taints allow a node. diskNode may be "".
 func (o *Objects) shortResources(g *Group, m *Member, diskNode string) string {
-	hosts := o.Hosts
+	hosts := o.Nodes
 	if diskNode != "" {
-		hosts = Hosts{diskNode: o.Hosts[diskNode]}
+		hosts = Nodes{diskNode: o.Nodes[diskNode]}
 	}
 	if !hosts.Spare(g, m) {
 		return ""
@@ -91,15 +91,15 @@ func localDisksProblem(node, short string) problem.Problem {
 }
 
 // describeMaintenance says who keeps pods off the node, and what brings it back.
-func (h Hosts) describeMaintenance(name string) (state, remedy string) {
+func (nodes Nodes) describeMaintenance(name string) (state, remedy string) {
 	const whenDone = "when the work there is done, "
-	if !h.Ready(name) {
+	if !nodes.Ready(name) {
 		return "is not ready during its maintenance", "wait until that node has rebooted"
 	}
-	if maintenance := h[name].Annotations[markers.CordonedBy]; maintenance != "" {
+	if maintenance := nodes[name].Annotations[markers.CordonedBy]; maintenance != "" {
 		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "`"
 	}
-	if HasMaintenanceTaint(h[name]) {
+	if HasMaintenanceTaint(nodes[name]) {
 		return "has the taint of a drain", whenDone + "end that maintenance"
 	}
 	return "is cordoned", whenDone + "run `kubectl uncordon " + name + "`"

@@ -38,6 +38,6 @@ func (o *Objects) assessDisks(g *Group, stabilization time.Duration, now time.Ti
 
 // showsHealthyEtcd is false for a target cluster that shows only its nodes, which can be ready without their etcd.
 func (v *Verdict) showsHealthyEtcd() bool {
-	isAboutAGuest := v != nil && v.Instance != ""
+	isAboutAGuest := v != nil && v.VMIUID != ""
 	return isAboutAGuest && !v.problem().Exists() && !v.NodesOnly
 }

@@ -37,7 +37,7 @@ type request struct {
 type guardLogic func(*schedule, request) (commit func() bool)
 
 func memberOf(g *quorum.Group, vmi types.UID) *quorum.Member {
-	return g.First(func(m *quorum.Member) bool { return m.Instance == vmi })
+	return g.First(func(m *quorum.Member) bool { return m.VMIUID == vmi })
 }
 
 // currentGuard has the steps of eviction.Gate.Admit.
@@ -47,7 +47,7 @@ func currentGuard(s *schedule, r request) func() bool {
 	if m == nil || !own.PhasesAllow(m) {
 		return nil
 	}
-	drains, admissions := quorum.Drains{Groups: []*quorum.Group{own}, Hosts: s.Hosts}, lease.Current(s.Now())
+	drains, admissions := quorum.Drains{Groups: []*quorum.Group{own}, Nodes: s.Hosts}, lease.Current(s.Now())
 	for _, p := range s.Planes {
 		if p != r.plane {
 			g, _ := s.Watch(p)
@@ -122,7 +122,7 @@ func (s *schedule) administer() {
 
 // followAdvice uncordons the node that a reported deadlock names, and drains it again later.
 func (s *schedule) followAdvice() bool {
-	drains := quorum.Drains{Hosts: s.Hosts}
+	drains := quorum.Drains{Nodes: s.Hosts}
 	for _, p := range s.Planes {
 		drains.Groups = append(drains.Groups, s.Read(p))
 	}

@@ -33,7 +33,7 @@ func (o *Objects) startTime(g *Group) time.Time {
 	// The start may be long past, if the controller has been down.
 	since := g.observedAt
 	for _, m := range g.Members {
-		if m.Instance != "" && m.isPoweredOn() {
+		if m.VMIUID != "" && m.isPoweredOn() {
 			since = sooner(since, m.VMI.CreationTimestamp.Time)
 		}
 	}

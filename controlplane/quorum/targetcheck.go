@@ -21,13 +21,13 @@ const (
 
 // checkOf takes the result of [Objects.currentVerdict].
 func checkOf(verdict *Verdict, m *Member) targetCheck {
-	hasGuest := m.Instance != "" && m.Phase != v1alpha1.MemberPending
+	hasGuest := m.VMIUID != "" && m.Phase != v1alpha1.MemberPending
 	switch {
 	case verdict == nil || !hasGuest:
 		return targetNotConnected
 	case !verdict.problem().Exists():
 		return targetReportsUp
-	case !verdict.findsFault(m.Instance) || verdict.Problem.Cause == problem.TargetNotWatchedYet:
+	case !verdict.findsFault(m.VMIUID) || verdict.Problem.Cause == problem.TargetNotWatchedYet:
 		return targetHasNoResult
 	case verdict.Inconclusive:
 		return targetDoubts

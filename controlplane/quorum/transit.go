@@ -71,9 +71,9 @@ func (m *Member) waitsUntil(deadline, now time.Time) bool {
 
 func (o *Objects) checkPending(g *Group, m *Member, timeout time.Duration) {
 	// A maintenance may take any time, as long as its node has not failed.
-	if o.Hosts.Awaited(g, m) {
+	if o.Nodes.Awaited(g, m) {
 		m.inTransit = true
-		m.Until = sooner(m.Until, o.Hosts.nextRebootDeadline(g, m))
+		m.Until = sooner(m.Until, o.Nodes.nextRebootDeadline(g, m))
 		return
 	}
 	if p := cmp.Or(m.HealthProblem, m.awaitedUserData(), o.importProblem(m)); p.Exists() {
@@ -117,10 +117,10 @@ func (o *Objects) pendingSince(m *Member, now time.Time) time.Time {
 	if scheduled := podCondition(m.Pod, corev1.PodScheduled); scheduled.Status == corev1.ConditionTrue {
 		return scheduled.LastTransitionTime.Time
 	}
-	if o.keepsTime() && (m.Instance == "" || m.isUnchanged()) {
+	if o.keepsTime() && (m.VMIUID == "" || m.isUnchanged()) {
 		return m.runClock(now)
 	}
-	if m.Instance == "" {
+	if m.VMIUID == "" {
 		return later(m.VM.CreationTimestamp.Time, vmCondition(m.VM, kubevirtv1.VirtualMachineReady).LastTransitionTime.Time)
 	}
 	m.TransitSince = m.VMI.CreationTimestamp.Time
@@ -164,7 +164,7 @@ func (o *Objects) keepsTime() bool { return o.Plane != nil && !o.OutOfScope }
 
 // isUnchanged reports whether the last status has the member's present VMI and phase.
 func (m *Member) isUnchanged() bool {
-	return m.Evidence.Previous.Instance == m.Instance && m.Evidence.Previous.Phase == m.Phase
+	return m.Evidence.Previous.Instance == m.VMIUID && m.Evidence.Previous.Phase == m.Phase
 }
 
 // runClock sets and returns TransitSince, for a step whose start no object records. An observation that does not call it
@@ -182,7 +182,7 @@ func (m *Member) whereToLook() string {
 	switch {
 	case m.Pod != nil:
 		return "see the Events of pod " + m.Pod.Name
-	case m.Instance != "":
+	case m.VMIUID != "":
 		return "see the Events of its VMI"
 	case !kubeVirtStarts(m.VM):
 		return "the BMC server holds its start back, so see `kubevirt-redfish power status vm/" + m.Name + " -n " + m.VM.Namespace + "`"

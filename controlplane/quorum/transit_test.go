@@ -20,14 +20,14 @@ const startTimeout = 10 * time.Minute
 
 // podNeverStarts gives prod-0 a pod that got its node at observedAt, hours after its creation.
 func podNeverStarts(o *quorum.Objects) {
-	o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+	o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
 	o.Launchers[0].Status = corev1.PodStatus{Phase: corev1.PodPending, Conditions: []corev1.PodCondition{
 		{Type: corev1.PodScheduled, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(observedAt)},
 	}}
 }
 
 func overrideAllNodes(o *quorum.Objects) {
-	for _, node := range o.Hosts {
+	for _, node := range o.Nodes {
 		node.Annotations = map[string]string{markers.ControlPlaneOverrides: `[{"controlPlanes": ["cp1/prod"], "until": "2099-01-01T00:00:00Z"}]`}
 	}
 }
@@ -42,7 +42,7 @@ func TestMemberIsOnItsWayOnlyForALimitedTime(t *testing.T) {
 		"its pod does not start": {podNeverStarts, startTimeout, "has not started within 10m0s; see the Events of pod launcher-prod-0"},
 		"it gets no pod": {func(o *quorum.Objects) {
 			podNeverStarts(o)
-			o.Instances[0].CreationTimestamp = metav1.NewTime(observedAt)
+			o.VMIs[0].CreationTimestamp = metav1.NewTime(observedAt)
 			o.Launchers = o.Launchers[1:]
 		}, startTimeout, "has not started within 10m0s; see the Events of its VMI"},
 		"its pod does not end": {func(o *quorum.Objects) {
@@ -50,11 +50,11 @@ func TestMemberIsOnItsWayOnlyForALimitedTime(t *testing.T) {
 			o.Launchers[0].DeletionTimestamp = new(metav1.NewTime(observedAt.Add(grace)))
 		}, grace + startTimeout, "has not stopped"},
 		"its VMI does not end": {func(o *quorum.Objects) {
-			o.Instances[0].DeletionTimestamp = new(metav1.NewTime(observedAt))
-			o.Instances[0].Spec.TerminationGracePeriodSeconds = new(int64(grace.Seconds()))
+			o.VMIs[0].DeletionTimestamp = new(metav1.NewTime(observedAt))
+			o.VMIs[0].Spec.TerminationGracePeriodSeconds = new(int64(grace.Seconds()))
 		}, grace + startTimeout, "has not stopped"},
 		"its migration does not end": {func(o *quorum.Objects) {
-			o.Instances[0].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{StartTimestamp: new(metav1.NewTime(observedAt))}
+			o.VMIs[0].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{StartTimestamp: new(metav1.NewTime(observedAt))}
 		}, startTimeout, "migration has not finished"},
 	} {
 		for _, isManaged := range []bool{true, false} {
@@ -76,7 +76,7 @@ func TestMemberIsOnItsWayOnlyForALimitedTime(t *testing.T) {
 				require.Equal(t, deadline, before.Until())
 				after := quorum.Observe(o, deadline)
 				require.Zero(t, after.CheckNode("host-1"))
-				require.False(t, o.Hosts.Drained(after, after.Members[0]), "maintenance no longer explains it")
+				require.False(t, o.Nodes.Drained(after, after.Members[0]), "maintenance no longer explains it")
 			})
 		}
 	}
@@ -100,7 +100,7 @@ func TestRefusalNamesTheMissingUserDataOfAPendingMember(t *testing.T) {
 func TestSemicolonInAMessageOfKubeVirtRemovesNoRemedy(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	podNeverStarts(o)
-	o.Instances[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{
+	o.VMIs[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{
 		{Type: kubevirtv1.VirtualMachineInstanceSynchronized, Status: corev1.ConditionFalse, Message: "denied; exceeded quota"},
 	}
 	require.Contains(t, quorum.Observe(o, observedAt).CheckNode("host-1").String(), "exceeded quota; see the Events")

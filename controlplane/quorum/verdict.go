@@ -18,8 +18,8 @@ import (
 type Verdict struct {
 	// Version is VerdictVersion.
 	Version int `json:"v"`
-	// Instance is the VMI that was checked. The verdict does not apply to a later one.
-	Instance types.UID `json:"instance,omitempty"`
+	// VMIUID is the VMI that was checked. The verdict does not apply to a later one.
+	VMIUID types.UID `json:"instance,omitempty"`
 	// Problem is zero if the target's API server and the member's etcd are healthy.
 	Problem problem.Problem `json:"parts,omitzero"`
 	// Unknown is true if the target cluster could not be queried. Problem says why.
@@ -42,7 +42,7 @@ type Verdict struct {
 	Left int64 `json:"left,omitempty"`
 	// OtherNodes is the same for all members. It is zero if the target cluster could not be queried.
 	OtherNodes OtherNodes `json:"otherNodes,omitzero"`
-	// Since is when Instance or the message of Problem last changed.
+	// Since is when VMIUID or the message of Problem last changed.
 	Since time.Time `json:"since"`
 	// SecretVersion is the resourceVersion of the kubeconfig Secret that the check used.
 	SecretVersion string `json:"secretVersion,omitempty"`
@@ -118,7 +118,7 @@ func printable(p problem.Problem) problem.Problem {
 
 // findsFault reports whether the target cluster has answered with a problem of this VMI. v may be nil.
 func (v *Verdict) findsFault(instance types.UID) bool {
-	isAboutInstance := v != nil && !v.Unknown && v.Instance == instance
+	isAboutInstance := v != nil && !v.Unknown && v.VMIUID == instance
 	return isAboutInstance && v.problem().Exists()
 }
 
@@ -127,5 +127,5 @@ func (v *Verdict) isAnswer() bool { return v.Version != 0 && !v.Unknown && !v.No
 
 // showsDown reports whether the member had no VMI when the target cluster answered, or failed a check.
 func (v *Verdict) showsDown() bool {
-	return v.Instance == "" || v.problem().Exists() && !v.Inconclusive
+	return v.VMIUID == "" || v.problem().Exists() && !v.Inconclusive
 }

@@ -25,16 +25,16 @@ func (o *Objects) observeMember(m *Member) {
 		}
 		return
 	}
-	m.Instance = m.VMI.UID
-	m.Host = m.VMI.Status.NodeName
-	m.isCordoned = o.Hosts.Cordoned(m.Host)
+	m.VMIUID = m.VMI.UID
+	m.Node = m.VMI.Status.NodeName
+	m.isCordoned = o.Nodes.Cordoned(m.Node)
 	launchers := o.findLaunchers(m)
 	migration := m.VMI.Status.MigrationState
 	hasActiveMigration := migration != nil && !migration.Completed && !migration.Failed
 	switch {
-	case m.Host != "" && !o.Hosts.Ready(m.Host):
+	case m.Node != "" && !o.Nodes.Ready(m.Node):
 		m.Phase = v1alpha1.MemberLost
-		m.HealthProblem = problem.New(problem.NodeLost, "its node "+m.Host+" is not ready", o.Hosts.FreeMembers(m.Host))
+		m.HealthProblem = problem.New(problem.NodeLost, "its node "+m.Node+" is not ready", o.Nodes.FreeMembers(m.Node))
 	case isStopping(m):
 		m.Phase = v1alpha1.MemberStopping
 	case m.VMI.Status.Phase != kubevirtv1.Running:
@@ -101,7 +101,7 @@ func (o *Objects) findLaunchers(m *Member) (n int) {
 			if podCondition(pod, corev1.PodScheduled).Reason == corev1.PodReasonUnschedulable {
 				m.hasUnschedulablePod = true
 			}
-			if m.Pod == nil || pod.Spec.NodeName == m.Host {
+			if m.Pod == nil || pod.Spec.NodeName == m.Node {
 				m.Pod = pod
 			}
 		}
@@ -125,7 +125,7 @@ func isStopping(m *Member) bool {
 	// The request counts before KubeVirt acts on it, so that no other member is evicted in between.
 	strategy, _ := m.VM.RunStrategy()
 	hasStopRequest := slices.ContainsFunc(m.VM.Status.StateChangeRequests, func(r kubevirtv1.VirtualMachineStateChangeRequest) bool {
-		return r.Action == kubevirtv1.StopRequest && (r.UID == nil || *r.UID == m.Instance)
+		return r.Action == kubevirtv1.StopRequest && (r.UID == nil || *r.UID == m.VMIUID)
 	})
 	return m.VM.DeletionTimestamp != nil || strategy == kubevirtv1.RunStrategyHalted || hasStopRequest
 }

@@ -80,7 +80,7 @@ func (g *Group) mayHaveKeptQuorum() bool {
 		if !verdict.isAnswer() {
 			continue
 		}
-		isSameGuest := verdict.Instance == m.Instance
+		isSameGuest := verdict.VMIUID == m.VMIUID
 		mayHaveComeUpSince := m.MayVote() && !isSameGuest || m.Phase == v1alpha1.MemberStarting
 		if verdict.showsDown() && !mayHaveComeUpSince {
 			continue
@@ -100,7 +100,7 @@ func (o *Objects) hasLeftEtcd(m *Member) bool {
 		return false
 	}
 	// It has never been an etcd member.
-	if m.Evidence.Data == v1alpha1.DataBlank && m.Host == "" && !m.MayVote() {
+	if m.Evidence.Data == v1alpha1.DataBlank && m.Node == "" && !m.MayVote() {
 		return true
 	}
 	if generation := VerdictOf(m.VM).Left; generation != 0 && generation == o.Plane.Generation {

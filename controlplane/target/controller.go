@@ -127,8 +127,8 @@ func (r *reconciler) removeVerdicts(ctx context.Context, objects *quorum.Objects
 	if !r.namespaces.Contains(objects.Namespace) {
 		return nil
 	}
-	for i := range objects.Machines {
-		err = errors.Join(err, r.annotate(ctx, &objects.Machines[i], ""))
+	for i := range objects.VMs {
+		err = errors.Join(err, r.annotate(ctx, &objects.VMs[i], ""))
 	}
 	return err
 }

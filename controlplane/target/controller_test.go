@@ -54,7 +54,7 @@ func newTestEnv(t testing.TB, edits ...func(*quorum.Objects)) *testEnv {
 	scheme := hosting.Scheme()
 	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()) // the default cannot encode a VMI
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(fixture.Namespaced(s.objects)...).
-		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2), s.secret()).WithInterceptorFuncs(interceptor.Funcs{
+		WithObjects(fixture.Node(0), fixture.Node(1), fixture.Node(2), s.secret()).WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 			if s.patches++; s.patchErr != nil {
 				return s.patchErr
@@ -96,11 +96,11 @@ func (s *testEnv) verdicts() (all []quorum.Verdict) {
 }
 
 func (s *testEnv) stopFirstMember() {
-	require.NoError(s, s.client.Delete(s.Context(), &s.objects.Instances[0]))
+	require.NoError(s, s.client.Delete(s.Context(), &s.objects.VMIs[0]))
 }
 
 func (s *testEnv) startFirstMember(uid types.UID) {
-	vmi := &s.objects.Instances[0]
+	vmi := &s.objects.VMIs[0]
 	vmi.UID, vmi.ResourceVersion, vmi.CreationTimestamp = uid, "", metav1.NewTime(s.time)
 	require.NoError(s, s.client.Create(s.Context(), vmi))
 }
@@ -171,8 +171,8 @@ func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
 func TestMissingSecretAsStoredBy8442723IsNotConnectedUnlessInstalled(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Status.Members[0].Installed = false
-		for i := range o.Machines {
-			metav1.SetMetaDataAnnotation(&o.Machines[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"the target's Secret reader cannot be read (NotFound)"}`)
+		for i := range o.VMs {
+			metav1.SetMetaDataAnnotation(&o.VMs[i].ObjectMeta, markers.TargetHealth, `{"v":1,"problem":"the target's Secret reader cannot be read (NotFound)"}`)
 		}
 	})
 	require.NoError(t, s.client.Delete(t.Context(), s.secret()))
@@ -199,7 +199,7 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 			}
 			s.target = withFirstNode("", "", "second")
 			v := s.verdicts()[0]
-			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 1, Instance: "second", BootID: "second", Since: s.time}, v)
+			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 1, VMIUID: "second", BootID: "second", Since: s.time}, v)
 		})
 	}
 }

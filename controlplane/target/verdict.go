@@ -34,7 +34,7 @@ const oldBootTimeout = 10 * time.Minute
 // verdictFor returns the member's next verdict.
 func (p *poll) verdictFor(m *quorum.Member) quorum.Verdict {
 	previous := quorum.VerdictOf(m.VM)
-	next := quorum.Verdict{Version: quorum.VerdictVersion, Instance: m.Instance, SecretVersion: p.secretVersion}
+	next := quorum.Verdict{Version: quorum.VerdictVersion, VMIUID: m.VMIUID, SecretVersion: p.secretVersion}
 	if p.err == nil {
 		p.describe(m, &next)
 	} else {
@@ -50,7 +50,7 @@ func (p *poll) verdictFor(m *quorum.Member) quorum.Verdict {
 		next.Inconclusive = false
 	}
 	next.Since = previous.Since
-	if next.Instance != previous.Instance || next.Problem.String() != previous.Problem.String() || next.Since.IsZero() {
+	if next.VMIUID != previous.VMIUID || next.Problem.String() != previous.Problem.String() || next.Since.IsZero() {
 		next.Since = p.time.UTC().Truncate(time.Second)
 	}
 	return next
@@ -81,13 +81,13 @@ func (p *poll) keepsVerdict(m *quorum.Member) bool {
 		return false
 	}
 	previous := quorum.VerdictOf(m.VM)
-	return previous.Version != 0 && previous.Instance == m.Instance && !previous.Problem.Exists()
+	return previous.Version != 0 && previous.VMIUID == m.VMIUID && !previous.Problem.Exists()
 }
 
 // isOldBoot reports whether the node's status may describe an earlier VMI, which stays ready for a while after it died.
 func (p *poll) isOldBoot(m *quorum.Member, previous quorum.Verdict, bootID string) bool {
 	timedOut := !m.Started.IsZero() && p.time.Sub(m.Started) >= oldBootTimeout
 	isSameBoot := bootID != "" && bootID == previous.BootID
-	predatesVMI := previous.OldBoot || previous.Instance != m.Instance
+	predatesVMI := previous.OldBoot || previous.VMIUID != m.VMIUID
 	return isSameBoot && predatesVMI && !timedOut
 }

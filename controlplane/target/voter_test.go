@@ -39,7 +39,7 @@ func (rs responses) withWorkingNode(name string) responses {
 func withoutAgents(members ...int) func(*quorum.Objects) {
 	return func(o *quorum.Objects) {
 		for _, i := range members {
-			o.Instances[i].Status.Conditions = nil
+			o.VMIs[i].Status.Conditions = nil
 		}
 	}
 }
@@ -114,10 +114,10 @@ func TestMemberThatIsCertainlyDownCanBeRestartedBesideDeadVoters(t *testing.T) {
 
 // withSurplusMember adds prod-3, which is off.
 func withSurplusMember(o *quorum.Objects) {
-	vm := o.Machines[2].DeepCopy()
+	vm := o.VMs[2].DeepCopy()
 	vm.Name = "prod-3"
 	vm.Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
-	o.Machines = append(o.Machines, *vm)
+	o.VMs = append(o.VMs, *vm)
 	o.Plane.Status.Members = append(o.Plane.Status.Members, v1alpha1.MemberStatus{Name: vm.Name, Installed: true})
 }
 
@@ -142,7 +142,7 @@ func TestDrainsWaitFromTheMomentThatAMemberLeavesUntilItsNodeIsDeleted(t *testin
 func TestMemberThatWorksHasNotLeftEtcdWhateverItsAnnotationSays(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas = 1
-		o.Machines[2].Annotations[markers.LeftEtcd] = "true"
+		o.VMs[2].Annotations[markers.LeftEtcd] = "true"
 	})
 	s.settle(kubeadm)
 	require.Equal(t, v1alpha1.MemberHealthy, s.observe().Members[2].Phase)
@@ -172,17 +172,17 @@ func TestOldNodeOfAReplacedMemberNeverHidesItsNewOne(t *testing.T) {
 
 func TestQuorumIsNotLostWhileTheTargetClusterShowsThatItWorks(t *testing.T) {
 	lostNodes := func(o *quorum.Objects) {
-		o.Instances[0].Status.NodeName = "gone-0"
-		o.Instances[1].Status.NodeName = "gone-1"
+		o.VMIs[0].Status.NodeName = "gone-0"
+		o.VMIs[1].Status.NodeName = "gone-1"
 	}
 	failingProbes := func(o *quorum.Objects) {
 		o.Launchers[0].Status = corev1.PodStatus{}
 		o.Launchers[1].Status = corev1.PodStatus{}
 	}
-	twoDown := func(o *quorum.Objects) { o.Instances = o.Instances[2:] }
+	twoDown := func(o *quorum.Objects) { o.VMIs = o.VMIs[2:] }
 	notJoined := func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas = 5
-		o.Instances = o.Instances[1:]
+		o.VMIs = o.VMIs[1:]
 	}
 	for name, c := range map[string]struct {
 		edit   func(*quorum.Objects)
@@ -215,7 +215,7 @@ func TestLossOfQuorumShowsBeforeTheNextCheck(t *testing.T) {
 	s := newTestEnv(t)
 	s.settle(kubeadm)
 	s.stopFirstMember()
-	require.NoError(t, s.client.Delete(t.Context(), &s.objects.Instances[1]))
+	require.NoError(t, s.client.Delete(t.Context(), &s.objects.VMIs[1]))
 	require.Equal(t, quorum.Lost, s.observe().State())
 }
 
@@ -229,7 +229,7 @@ func TestMemberThatHasStartedSinceTheLastCheckMayHoldQuorumDuringAScaleUp(t *tes
 				s.verdicts()
 			}
 			s.startFirstMember("next")
-			require.NoError(t, s.client.Delete(t.Context(), &s.objects.Instances[1]))
+			require.NoError(t, s.client.Delete(t.Context(), &s.objects.VMIs[1]))
 			require.Equal(t, quorum.Unknown, s.observe().State())
 		})
 	}

@@ -18,7 +18,7 @@ import (
 
 // adoptionError explains why nothing is created while an unmanaged control plane has the same name, or returns nil.
 func (s *scope) adoptionError() error {
-	names := vmpolicy.Unadopted(s.Plane, s.Machines)
+	names := vmpolicy.Unadopted(s.Plane, s.VMs)
 	if len(names) == 0 {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (s *scope) adoptionError() error {
 // adoptVMs takes control of the VMs that consent to it. It changes no spec, and takes the first only if it can take all.
 func (s *scope) adoptVMs(ctx context.Context) error {
 	if s.Plane.Spec.Paused || s.group.First(s.isAdoptable) == nil ||
-		s.adoptionError() != nil && s.group.Count(s.isAdoptable) < len(s.Machines) {
+		s.adoptionError() != nil && s.group.Count(s.isAdoptable) < len(s.VMs) {
 		return nil
 	}
 	adopted := map[*kubevirtv1.VirtualMachine]*kubevirtv1.VirtualMachine{}
@@ -68,7 +68,7 @@ func (s *scope) isAdoptable(m *quorum.Member) bool {
 		return false
 	}
 	revision := vmpolicy.Revision(want)
-	current := m.Instance == "" && !m.VM.Status.Ready || m.Instance != "" && m.VMI.Annotations[markers.Revision] == revision
+	current := m.VMIUID == "" && !m.VM.Status.Ready || m.VMIUID != "" && m.VMI.Annotations[markers.Revision] == revision
 	return current && vmpolicy.Revision(m.VM) == revision && m.Installed == s.previousStatus(m.Name).Installed
 }
 

@@ -24,14 +24,14 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	if protection != "Off" && hasBeenInstalled && m.Phase != v1alpha1.MemberLeaving {
 		annotations[markers.ResetProtection] = protection
 	}
-	if m.Unschedulable && s.Hosts.Drained(s.group, m) {
+	if m.Unschedulable && s.Nodes.Drained(s.group, m) {
 		annotations[markers.AwaitsHost] = "true"
 	}
 	if s.failedMove(m) == "" {
 		annotations[hosting.FailedMoveAnnotation] = ""
 	}
 	if m.Agentless && m.CountedPhase().Votes() {
-		annotations[markers.HealthyVMI] = string(m.Instance)
+		annotations[markers.HealthyVMI] = string(m.VMIUID)
 	}
 	return annotations
 }
@@ -51,7 +51,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	others := s.group.OtherNodes
 	report := record.MemberReport{
 		VM: string(m.VM.UID), ControlPlane: s.Name, Established: s.group.State() != quorum.NotInstalled,
-		VMI: string(m.Instance), Phase: m.CountedPhase(), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
+		VMI: string(m.VMIUID), Phase: m.CountedPhase(), Stabilizing: m.Stabilizing(), Maintenance: s.describeMaintenance(m),
 		Unused: s.unusedDisks(m), Quorum: s.targetQuorum(),
 		OtherVoters:       record.OtherVoters{Working: others.Working, Failing: others.Failing, Unknown: others.Unknown},
 		DefaultProtection: s.Plane.Spec.BMC.ResetProtection == "", Installed: m.Installed, Replacing: m.Evidence.Replacing,
@@ -115,17 +115,17 @@ func (s *scope) unusedDisks(m *quorum.Member) *record.UnusedDisks {
 // because a BMC user may see only this one.
 func (s *scope) describeMaintenance(m *quorum.Member) string {
 	replacement, _ := member.ReplacementOf(s.Plane) // status warns of a malformed record
-	node := s.Hosts[m.Host]
+	node := s.Nodes[m.Node]
 	switch {
 	case replacement.IsReplacing(m.Name):
 		return "The member is being replaced."
 	case quorum.IsClosed(node) && node.Annotations[markers.CordonedBy] != "":
-		return "Node " + m.Host + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
+		return "Node " + m.Node + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
 	case quorum.IsClosed(node):
-		return "Node " + m.Host + " is cordoned."
-	case s.Hosts.Drained(s.group, m):
+		return "Node " + m.Node + " is cordoned."
+	case s.Nodes.Drained(s.group, m):
 		return "The member waits for a node that is cordoned."
-	case m.Instance != "" && strings.Contains(s.Plane.Annotations[markers.Restart], string(m.Instance)):
+	case m.VMIUID != "" && strings.Contains(s.Plane.Annotations[markers.Restart], string(m.VMIUID)):
 		return "A restart of the member has been requested."
 	case isChosenForRestart(m) && m.Hangs():
 		return "The member hangs, and is about to be restarted."

@@ -41,17 +41,17 @@ func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 	o.Plane.Status.Members = nil
 	o.Plane.Annotations = map[string]string{member.UsedAnnotation: ""}
 	o.Claims["prod-0-root"].Annotations = map[string]string{member.RecordAnnotation: member.BlankRecord(o.Plane.UID)}
-	o.Instances[0].CreationTimestamp.Time = fixture.Started
+	o.VMIs[0].CreationTimestamp.Time = fixture.Started
 	claims := map[string]string{"prod-0-root": "cp1-prod-0-root"}
 	deadline := fixture.Started.Add(o.Plane.Spec.Health.InstallTimeout.Value()).UTC()
 	require.Nil(t, firstReport(o, deadline.Add(-time.Second)).Unused, "it has become healthy")
 
-	o.Instances[0].Status.Conditions = nil
+	o.VMIs[0].Status.Conditions = nil
 	require.Equal(t, &record.UnusedDisks{Claims: claims, Since: fixture.Started.UTC(), Until: deadline}, firstReport(o, deadline.Add(-time.Second)).Unused)
 	require.Nil(t, firstReport(o, deadline).Unused)
 
-	o.Instances = nil
-	o.Machines[0].Status = kubevirtv1.VirtualMachineStatus{}
+	o.VMIs = nil
+	o.VMs[0].Status = kubevirtv1.VirtualMachineStatus{}
 	require.Equal(t, &record.UnusedDisks{Claims: claims}, firstReport(o, deadline).Unused)
 
 	o.Claims = nil
@@ -59,13 +59,13 @@ func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 }
 
 func TestReportDescribesMaintenance(t *testing.T) {
-	host := fixture.Host(0).Name
+	host := fixture.Node(0).Name
 	for want, change := range map[string]func(*quorum.Objects){
-		"":                               func(o *quorum.Objects) { o.Hosts[fixture.Host(1).Name].Spec.Unschedulable = true },
-		"Node " + host + " is cordoned.": func(o *quorum.Objects) { o.Hosts[host].Spec.Unschedulable = true },
+		"":                               func(o *quorum.Objects) { o.Nodes[fixture.Node(1).Name].Spec.Unschedulable = true },
+		"Node " + host + " is cordoned.": func(o *quorum.Objects) { o.Nodes[host].Spec.Unschedulable = true },
 		"Node " + host + " is under maintenance (HostMaintenance kernel).": func(o *quorum.Objects) {
-			o.Hosts[host].Spec.Unschedulable = true
-			o.Hosts[host].Annotations = map[string]string{markers.CordonedBy: "kernel"}
+			o.Nodes[host].Spec.Unschedulable = true
+			o.Nodes[host].Annotations = map[string]string{markers.CordonedBy: "kernel"}
 		},
 		"A restart of the member has been requested.": func(o *quorum.Objects) {
 			o.Plane.Annotations = map[string]string{markers.Restart: "cp1-prod-0-instance"}
@@ -93,14 +93,14 @@ func TestServerKnowsEveryPhase(t *testing.T) {
 func TestMigrationNeitherGivesNorTakesAVote(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	now := fixture.Started.Add(time.Hour)
-	o.Instances[0].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
+	o.VMIs[0].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{}
 	o.Plane.Status.Members[0].Agentless = true
 	require.Equal(t, record.MemberMigrating, firstReport(o, now).Phase)
 	s := &scope{Objects: o, group: quorum.Observe(o, now)}
 	require.Equal(t, "cp1-prod-0-instance", s.bmcAnnotations(s.group.Members[0])[markers.HealthyVMI], "its VMI is never ready")
 
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
-	o.Machines[0].Annotations[markers.TargetHealth] = `{"v":1,"instance":"cp1-prod-0-instance","problem":"etcd is down"}`
+	o.VMs[0].Annotations[markers.TargetHealth] = `{"v":1,"instance":"cp1-prod-0-instance","problem":"etcd is down"}`
 	require.Equal(t, record.MemberUnhealthy, firstReport(o, now).Phase)
 	o.Plane.Status.Members[0].Installed = false
 	require.Equal(t, record.MemberInstalling, firstReport(o, now).Phase)
@@ -122,10 +122,10 @@ func TestReportHasTheOtherVotersAndTheReplacement(t *testing.T) {
 	now := fixture.Started.Add(time.Hour)
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
 	verdict := quorum.Verdict{Version: quorum.VerdictVersion, OtherNodes: quorum.OtherNodes{Members: 3, Working: 1, Failing: 2, Unknown: 3}}
-	o.Machines[1].Annotations[markers.TargetHealth] = verdict.Encode()
+	o.VMs[1].Annotations[markers.TargetHealth] = verdict.Encode()
 	require.Equal(t, record.OtherVoters{Working: 1, Failing: 2, Unknown: 3}, firstReport(o, now).OtherVoters)
 
 	require.False(t, firstReport(o, now).Replacing)
-	o.Plane.Annotations = map[string]string{markers.Replacing: `{"v":1,"member":"prod-0","vm":"` + string(o.Machines[0].UID) + `"}`}
+	o.Plane.Annotations = map[string]string{markers.Replacing: `{"v":1,"member":"prod-0","vm":"` + string(o.VMs[0].UID) + `"}`}
 	require.True(t, firstReport(o, now).Replacing)
 }

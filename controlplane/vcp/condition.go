@@ -85,26 +85,26 @@ func (s *scope) provisioned(next step, failure error, notes ineffective) metav1.
 
 func (s *scope) placed() metav1.Condition {
 	if m := s.group.First(func(m *quorum.Member) bool { return m.Unschedulable }); m != nil {
-		if s.Hosts.Drained(s.group, m) {
+		if s.Nodes.Drained(s.group, m) {
 			return condFalse(v1alpha1.Placed, v1alpha1.ReasonAwaitingHost, s.describeWait(m))
 		}
 		return condFalse(v1alpha1.Placed, v1alpha1.ReasonNoFreeHost, "no node is available for "+m.Name+": "+m.SchedulerMessage()+"; "+s.placementAdvice(m))
 	}
-	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Host)) > 1 }); m != nil {
-		return condFalse(v1alpha1.Placed, v1alpha1.ReasonSharedHost, "more than one member is on "+m.Host)
+	if m := s.group.First(func(m *quorum.Member) bool { return len(s.group.On(m.Node)) > 1 }); m != nil {
+		return condFalse(v1alpha1.Placed, v1alpha1.ReasonSharedHost, "more than one member is on "+m.Node)
 	}
 	var hosts []string
 	for _, m := range s.group.Members {
-		if m.Host == "" {
+		if m.Node == "" {
 			return condFalse(v1alpha1.Placed, v1alpha1.ReasonNotRunning, strings.TrimSuffix(m.Name+" is not running: "+m.HealthProblem.Detail, ": "))
 		}
-		hosts = append(hosts, m.Host)
+		hosts = append(hosts, m.Node)
 	}
 	return condTrue(v1alpha1.Placed, v1alpha1.ReasonPlaced, strings.Join(hosts, ", "))
 }
 
 func (s *scope) describeWait(m *quorum.Member) string {
-	if host := s.Hosts.WithDisksOf(m); host != "" {
+	if host := s.Nodes.WithDisksOf(m); host != "" {
 		return m.Name + " is waiting for " + host + ", which has its disks; replace the member before you retire that node"
 	}
 	return m.Name + " is waiting for a cordoned node, which is expected without a spare node"
@@ -244,7 +244,7 @@ func memberReason(phase v1alpha1.MemberPhase) string { return "Member" + string(
 // The metric [quorum.Hosts.Failed] has no memory, and never counts a starting member. The condition needs the second test
 // to keep its reason while the member returns.
 func (s *scope) isDrained(m *quorum.Member) bool {
-	if s.Hosts.Drained(s.group, m) {
+	if s.Nodes.Drained(s.group, m) {
 		return true
 	}
 	awaitsScheduler := m.Unschedulable && s.isAboutToBeScheduled(m)
@@ -254,9 +254,9 @@ func (s *scope) isDrained(m *quorum.Member) bool {
 
 // isAboutToBeScheduled reports whether an unschedulable member has a node in service again.
 func (s *scope) isAboutToBeScheduled(m *quorum.Member) bool {
-	hosts := s.Hosts
+	hosts := s.Nodes
 	if host := hosts.WithDisksOf(m); host != "" {
-		hosts = quorum.Hosts{host: hosts[host]}
+		hosts = quorum.Nodes{host: hosts[host]}
 	}
 	return hosts.Spare(s.group, m)
 }
@@ -300,7 +300,7 @@ func (s *scope) isUnderWay() bool {
 
 // compliant runs lint on this namespace only, so that findings cannot name other tenants' objects.
 func (s *scope) compliant(ctx context.Context) (metav1.Condition, error) {
-	if len(s.Machines) < len(s.group.Members) {
+	if len(s.VMs) < len(s.group.Members) {
 		return metav1.Condition{Type: v1alpha1.Compliant, Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonMembersMissing}, nil
 	}
 	inventory, err := s.inventory(ctx)
@@ -329,15 +329,15 @@ func (s *scope) inventory(ctx context.Context) (*vmpolicy.Inventory, error) {
 	if err := s.Client.List(ctx, &nodes, shared); err != nil {
 		return nil, err
 	}
-	in := &vmpolicy.Inventory{Machines: s.Machines, Instances: s.Instances, Budgets: s.Budgets, KubeVirts: kubeVirts.Items, Nodes: nodes.Items}
+	in := &vmpolicy.Inventory{VMs: s.VMs, VMIs: s.VMIs, PDBs: s.PDBs, KubeVirts: kubeVirts.Items, Nodes: nodes.Items}
 	var claims []string
 	for _, m := range s.group.Members {
 		for _, d := range m.Evidence.Disks {
 			claims = append(claims, d.ClaimName)
 		}
 	}
-	for i := range s.Instances {
-		if name := vmpolicy.StateClaim(&s.Instances[i]); name != "" {
+	for i := range s.VMIs {
+		if name := vmpolicy.StateClaim(&s.VMIs[i]); name != "" {
 			claims = append(claims, name)
 		}
 	}

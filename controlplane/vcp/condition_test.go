@@ -27,7 +27,7 @@ func withTarget(o *quorum.Objects) {
 func (s *testEnv) report(v quorum.Verdict) {
 	s.Helper()
 	for _, m := range s.plane().Status.Members {
-		v.Version, v.Instance = quorum.VerdictVersion, fetch[kubevirtv1.VirtualMachineInstance](s, m.Name).UID
+		v.Version, v.VMIUID = quorum.VerdictVersion, fetch[kubevirtv1.VirtualMachineInstance](s, m.Name).UID
 		text, err := json.Marshal(v)
 		require.NoError(s, err)
 		modify(s, m.Name, func(vm *kubevirtv1.VirtualMachine) { vm.Annotations[markers.TargetHealth] = string(text) })
@@ -57,8 +57,8 @@ func TestAvailabilityIsUnknownWhileTheTargetCannotBeQueried(t *testing.T) {
 
 func TestMigratingMembersAreAvailable(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
-		for i := range o.Instances {
-			o.Instances[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{TargetNode: "host-3", StartTimestamp: new(metav1.NewTime(fixture.Started))}
+		for i := range o.VMIs {
+			o.VMIs[i].Status.MigrationState = &kubevirtv1.VirtualMachineInstanceMigrationState{TargetNode: "host-3", StartTimestamp: new(metav1.NewTime(fixture.Started))}
 		}
 	})
 	require.Equal(t, "0 of 3 members are healthy", s.requireCondition(v1alpha1.Available, "True", "QuorumHeld"))
@@ -66,7 +66,7 @@ func TestMigratingMembersAreAvailable(t *testing.T) {
 
 func TestConditionsSayWhyAMemberCannotStart(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
-		o.Instances[1].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Pending, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
+		o.VMIs[1].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Pending, Conditions: []kubevirtv1.VirtualMachineInstanceCondition{
 			{Type: kubevirtv1.VirtualMachineInstanceSynchronized, Status: corev1.ConditionFalse, Message: "exceeded quota"},
 		}}
 	})
@@ -77,8 +77,8 @@ func TestConditionsSayWhyAMemberCannotStart(t *testing.T) {
 // No object has the time of such a request, so the status keeps it.
 func TestRequestThatKubeVirtIgnoresIsOnItsWayOnlyForALimitedTime(t *testing.T) {
 	for message, edit := range map[string]func(*quorum.Objects){
-		"has not started": func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Succeeded },
-		"has not stopped": func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+		"has not started": func(o *quorum.Objects) { o.VMIs[0].Status.Phase = kubevirtv1.Succeeded },
+		"has not stopped": func(o *quorum.Objects) { o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
 	} {
 		s := newTestEnv(t, edit)
 		s.pass(9 * time.Minute)

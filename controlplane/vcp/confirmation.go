@@ -94,7 +94,7 @@ func (s *scope) addressHold() step {
 			if addresses := stableAddresses(m); len(addresses) > 0 {
 				has = strings.Join(addresses, ", ")
 			}
-			details, instances = append(details, m.Name+" had "+had+" and now has "+has), append(instances, string(m.Instance))
+			details, instances = append(details, m.Name+" had "+had+" and now has "+has), append(instances, string(m.VMIUID))
 		}
 	}
 	if len(details) == 0 {

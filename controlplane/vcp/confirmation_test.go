@@ -56,16 +56,16 @@ func TestStoppedMembersNeedConfirmationOnlyIfTheyMayHoldData(t *testing.T) {
 		"installed": {func(o *quorum.Objects) {
 			o.Plane.Status.Members[1].Installed = true
 		}, true},
-		"has run":                   {func(o *quorum.Objects) { o.Machines[1].Status.ObservedGeneration = 1 }, true},
+		"has run":                   {func(o *quorum.Objects) { o.VMs[1].Status.ObservedGeneration = 1 }, true},
 		"control plane was renewed": {func(o *quorum.Objects) { o.Plane.CreationTimestamp = metav1.NewTime(fixture.Started.Add(time.Minute)) }, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestEnv(t, func(o *quorum.Objects) {
 				o.Plane.Status.Members = []v1alpha1.MemberStatus{{Name: "prod-0"}, {Name: "prod-1"}, {Name: "prod-2"}} // of a release without records
-				for i := range o.Machines {
-					o.Machines[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+				for i := range o.VMs {
+					o.VMs[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
 				}
-				o.Instances, o.Launchers = nil, nil
+				o.VMIs, o.Launchers = nil, nil
 				c.edit(o)
 			})
 			s.changeSpec(renameNetwork)
@@ -81,7 +81,7 @@ func TestStoppedMembersNeedConfirmationOnlyIfTheyMayHoldData(t *testing.T) {
 
 func withAddresses(o *quorum.Objects) {
 	for i, address := range []string{"192.0.2.10", "192.0.2.11", "192.0.2.12"} {
-		o.Instances[i].Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: "machines", IPs: []string{address, "fe80::1"}}}
+		o.VMIs[i].Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: "machines", IPs: []string{address, "fe80::1"}}}
 	}
 }
 
@@ -124,7 +124,7 @@ func TestAddressesMayChangeOutsideARolloutAndOnThePodNetwork(t *testing.T) {
 	require.Equal(t, "prod-0", s.evicted)
 
 	s = newTestEnv(t, withAddresses, func(o *quorum.Objects) {
-		o.Instances[0].Spec.Networks[0].NetworkSource = kubevirtv1.NetworkSource{Pod: &kubevirtv1.PodNetwork{}}
+		o.VMIs[0].Spec.Networks[0].NetworkSource = kubevirtv1.NetworkSource{Pod: &kubevirtv1.PodNetwork{}}
 	})
 	s.changeSpec(moreCPUs)
 	s.restart("prod-0", "198.51.100.7")

@@ -87,7 +87,7 @@ func TestOnlyGeneratedPasswordsAreStoredWithADigest(t *testing.T) {
 func TestRunningCloneOfAMemberGetsNoLogin(t *testing.T) {
 	s := newVMCluster(t, func(o *quorum.Objects) {
 		const name = "copy" // it keeps the label and the owner reference
-		o.Machines[2].Name, o.Instances[2].Name, o.Plane.Status.Members[2].Name = name, name, name
+		o.VMs[2].Name, o.VMIs[2].Name, o.Plane.Status.Members[2].Name = name, name, name
 		o.Launchers[2].OwnerReferences[0].Name = name
 	}).scope()
 	s.readLogins(t.Context(), nil)

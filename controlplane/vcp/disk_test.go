@@ -93,7 +93,7 @@ func (s *testEnv) reportOf(name string) *record.MemberReport {
 // KubeVirt calls a VMI without its claim unschedulable.
 func TestMissingClaimIsReportedAndNotBlamedOnTheNodes(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
-		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
 			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}},
 		}
 	})
@@ -107,7 +107,7 @@ func TestMissingClaimIsReportedAndNotBlamedOnTheNodes(t *testing.T) {
 func TestClaimThatWasNeverCreatedIsNotBlamedOnTheNodes(t *testing.T) {
 	const message = "PVC cp1/prod-0-root does not exist, waiting for it to appear"
 	s := newTestEnv(t, withoutDisks, func(o *quorum.Objects) {
-		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
 			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: message}},
 		}
 	})
@@ -263,8 +263,8 @@ func newRestoredNamespace(t *testing.T, objects ...client.Object) *testEnv {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
 	o.Plane.UID += "-restored"
-	o.Budgets[0].OwnerReferences = fixture.Owners(o.Plane)
-	return newEmptyTestEnv(t, append(objects, &o.Budgets[0], &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}})...)
+	o.PDBs[0].OwnerReferences = fixture.Owners(o.Plane)
+	return newEmptyTestEnv(t, append(objects, &o.PDBs[0], &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1"}})...)
 }
 
 // restoredCopy has a new UID, and neither owners nor status.
@@ -337,8 +337,8 @@ func TestMembersThatNeverRanLeaveWithoutAnAnnotationAndTheirDisksStayBlank(t *te
 
 func TestRolloutSaysHowToChangeAControlPlaneThatIsDown(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
-		for i := range o.Instances {
-			o.Instances[i].Status.Conditions = nil
+		for i := range o.VMIs {
+			o.VMIs[i].Status.Conditions = nil
 		}
 	})
 	s.changeSpec(moreCPUs)

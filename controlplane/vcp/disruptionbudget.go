@@ -80,9 +80,9 @@ func (s *scope) evictMember(ctx context.Context, m *quorum.Member) error {
 
 // findPDB returns the PDB named after the control plane, or nil.
 func (s *scope) findPDB() *policyv1.PodDisruptionBudget {
-	for i := range s.Budgets {
-		if s.Budgets[i].Name == s.Plane.Name {
-			return &s.Budgets[i]
+	for i := range s.PDBs {
+		if s.PDBs[i].Name == s.Plane.Name {
+			return &s.PDBs[i]
 		}
 	}
 	return nil

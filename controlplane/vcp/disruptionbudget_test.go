@@ -44,7 +44,7 @@ func TestRolloutWaitsForTheConnection(t *testing.T) {
 // A step would change the Progressing condition, whose reason also tells that a rollout is under way.
 func TestOnlyAPDBThatKeepsTooFewIsARolloutStep(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[0].Status.Conditions = nil
+	o.VMIs[0].Status.Conditions = nil
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Equal(t, 3, g.MinAvailable())
 	for current, reason := range map[budget]string{{}: "Budgeting", {1, false}: "Budgeting", {2, true}: "Budgeting", {2, false}: "", {3, false}: ""} {

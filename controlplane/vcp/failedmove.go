@@ -29,8 +29,8 @@ func (s *scope) failedMove(m *quorum.Member) string {
 	if m.VM == nil || m.Pod == nil {
 		return ""
 	}
-	mustLeave := m.MayVote() && s.Hosts.Cordoned(m.Host) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Hosts[m.Host], m.Pod))
-	if !mustLeave && !s.Hosts.Awaited(s.group, m) {
+	mustLeave := m.MayVote() && s.Nodes.Cordoned(m.Node) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Nodes[m.Node], m.Pod))
+	if !mustLeave && !s.Nodes.Awaited(s.group, m) {
 		return ""
 	}
 	return hosting.FailedMoveOf(m.VM, m.Pod)

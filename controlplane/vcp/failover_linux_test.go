@@ -66,7 +66,7 @@ func (f *fleet) scheduledPods() (pods []corev1.Pod) {
 		pods = append(pods, corev1.Pod{ObjectMeta: owned, Spec: corev1.PodSpec{Containers: requesting(fmt.Sprint(64+i%997, "Mi"))}})
 	}
 	for i := range pods {
-		pods[i].Spec.NodeName = fixture.Host(i % 30).Name
+		pods[i].Spec.NodeName = fixture.Node(i % 30).Name
 	}
 	return pods
 }
@@ -95,7 +95,7 @@ func (s *listServer) setPage(t testing.TB, key, kind string, list runtime.Object
 func (s *listServer) setNodes(t testing.TB, memory string) {
 	nodes := &corev1.NodeList{}
 	for i := range 30 {
-		nodes.Items = append(nodes.Items, *fixture.Host(i))
+		nodes.Items = append(nodes.Items, *fixture.Node(i))
 		nodes.Items[i].Status.Allocatable[corev1.ResourceMemory] = resource.MustParse(memory)
 	}
 	s.setPage(t, "/api/v1/nodes", "NodeList", nodes)

@@ -21,7 +21,7 @@ import (
 // asScheduled gives the members' pods what the cache leaves out.
 func asScheduled(o *quorum.Objects) {
 	for i := range o.Launchers {
-		o.Launchers[i].Spec.Affinity, o.Launchers[i].Spec.Containers = o.Instances[i].Spec.Affinity, requesting("16Gi")
+		o.Launchers[i].Spec.Affinity, o.Launchers[i].Spec.Containers = o.VMIs[i].Spec.Affinity, requesting("16Gi")
 	}
 }
 
@@ -38,7 +38,7 @@ func TestFailoverReadySaysWhyAMemberWouldStayDown(t *testing.T) {
 	s := newTestEnv(t, asScheduled)
 	s.requireFailover("False", v1alpha1.ReasonNoSpareNode)
 
-	spare := fixture.Host(3)
+	spare := fixture.Node(3)
 	require.NoError(t, s.client.Create(t.Context(), spare))
 	s.requireFailover("True", v1alpha1.ReasonRoomAvailable)
 	require.NotContains(t, s.warnings(), "FailoverReady")
@@ -49,7 +49,7 @@ func TestFailoverReadySaysWhyAMemberWouldStayDown(t *testing.T) {
 		s.requireFailover("False", v1alpha1.ReasonRoomUsedUp))
 	require.Contains(t, s.warnings(), v1alpha1.ReasonRoomUsedUp)
 
-	cordoned := fixture.Host(4)
+	cordoned := fixture.Node(4)
 	cordoned.Spec.Unschedulable = true
 	require.NoError(t, s.client.Create(t.Context(), cordoned))
 	s.requireFailover("False", v1alpha1.ReasonNodeCordoned)
@@ -76,7 +76,7 @@ func TestFailoverFollowsTheClusterWithinFiveMinutesOrSaysThatItCannot(t *testing
 		go s.reconciler.runFailoverRounds(t.Context(), nil, func(key client.ObjectKey) { reasons <- (*s.reconciler.failover.Load())[key].Reason })
 		require.Equal(t, v1alpha1.ReasonNoSpareNode, <-reasons)
 
-		require.NoError(t, s.client.Create(t.Context(), fixture.Host(3)))
+		require.NoError(t, s.client.Create(t.Context(), fixture.Node(3)))
 		require.Equal(t, v1alpha1.ReasonRoomAvailable, <-reasons)
 		lastRound := time.Now()
 		require.Equal(t, v1alpha1.ReasonFailoverNotChecked, <-reasons)

@@ -47,8 +47,8 @@ type ownedPlane struct {
 
 func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec)) *ownedPlane {
 	o := fixture.ControlPlane("cp1")
-	o.Plane.Finalizers, o.Plane.Spec.DeletionPolicy, o.Budgets[0].Labels = []string{markers.Finalizer}, v1alpha1.DeleteDisks, vmpolicy.Labels(o.Name)
-	o.Machines[0].OwnerReferences, o.Budgets[0].OwnerReferences = fixture.Owners(o.Plane)[:1], fixture.Owners(o.Plane)[:1]
+	o.Plane.Finalizers, o.Plane.Spec.DeletionPolicy, o.PDBs[0].Labels = []string{markers.Finalizer}, v1alpha1.DeleteDisks, vmpolicy.Labels(o.Name)
+	o.VMs[0].OwnerReferences, o.PDBs[0].OwnerReferences = fixture.Owners(o.Plane)[:1], fixture.Owners(o.Plane)[:1]
 	edit(&o.Plane.Spec)
 	crd := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}}
 	crd.SetName("virtualizedcontrolplanes.kubevirt-redfish.io")
@@ -56,11 +56,11 @@ func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec
 	secret := (&scope{Objects: o}).generateSecret("prod-0", "prod-0-bmc")
 	p := &ownedPlane{
 		t: t, plane: o.Plane, crd: crd, namespace: &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", UID: "namespace"}},
-		dependents: []client.Object{&kubevirtv1.VirtualMachine{ObjectMeta: o.Machines[0].ObjectMeta}, &policyv1.PodDisruptionBudget{ObjectMeta: o.Budgets[0].ObjectMeta}, secret},
+		dependents: []client.Object{&kubevirtv1.VirtualMachine{ObjectMeta: o.VMs[0].ObjectMeta}, &policyv1.PodDisruptionBudget{ObjectMeta: o.PDBs[0].ObjectMeta}, secret},
 		disk:       vmpolicy.DataVolumes(o.Plane, 0)[0],
 	}
 	p.cluster = fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithStatusSubresource(o.Plane).WithObjects(fixture.Namespaced(o)...).
-		WithObjects(fixture.Host(0), fixture.Host(1), fixture.Host(2), crd, secret, p.disk).Build()
+		WithObjects(fixture.Node(0), fixture.Node(1), fixture.Node(2), crd, secret, p.disk).Build()
 	p.Reconciler = &Reconciler{
 		Client: p.cluster, Live: p.cluster, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
 		Now:      func() time.Time { return fixture.Started.Add(time.Hour) },

@@ -28,16 +28,16 @@ func (s *scope) isDueForRestart(m *quorum.Member) bool {
 // isChosenForRestart reports whether the status names the member's VMI. It must before the eviction, so that no later
 // leader can restart the member a second time.
 func isChosenForRestart(m *quorum.Member) bool {
-	return m.Instance != "" && m.Evidence.Previous.RestartedInstance == m.Instance
+	return m.VMIUID != "" && m.Evidence.Previous.RestartedInstance == m.VMIUID
 }
 
-// restartedInstance returns the next value of that field in the member's status.
-func restartedInstance(m *quorum.Member, next step) types.UID {
+// restartedVMI returns the next value of that field in the member's status.
+func restartedVMI(m *quorum.Member, next step) types.UID {
 	switch {
 	case m.Healthy():
 		return ""
 	case next.unattended && next.member == m:
-		return m.Instance
+		return m.VMIUID
 	default:
 		return m.Evidence.Previous.RestartedInstance
 	}

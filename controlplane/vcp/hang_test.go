@@ -20,16 +20,16 @@ import (
 func withRestartAfter(o *quorum.Objects) { o.Plane.Spec.Health.RestartAfter = "5m" }
 
 func hangs(index int) func(*quorum.Objects) {
-	return func(o *quorum.Objects) { o.Instances[index].Status.Conditions = nil }
+	return func(o *quorum.Objects) { o.VMIs[index].Status.Conditions = nil }
 }
 
 func reports(first, others quorum.Verdict) func(*quorum.Objects) {
 	return func(o *quorum.Objects) {
 		withTarget(o)
 		for i, verdict := range []quorum.Verdict{first, others, others} {
-			verdict.Version, verdict.Instance = quorum.VerdictVersion, o.Instances[i].UID
+			verdict.Version, verdict.VMIUID = quorum.VerdictVersion, o.VMIs[i].UID
 			text, _ := json.Marshal(verdict)
-			o.Machines[i].Annotations[markers.TargetHealth] = string(text)
+			o.VMs[i].Annotations[markers.TargetHealth] = string(text)
 		}
 	}
 }
@@ -83,7 +83,7 @@ func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
 		"paused control plane":   {func(o *quorum.Objects) { o.Plane.Spec.Paused = true }, ""},
 		"not installed":          {func(o *quorum.Objects) { o.Plane.Status.Members[0].Installed = false }, ""},
 		"a peer hangs too":       {hangs(1), ""},
-		"would stay off":         {func(o *quorum.Objects) { o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual) }, ""},
+		"would stay off":         {func(o *quorum.Objects) { o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual) }, ""},
 		"would lose its disk":    {func(o *quorum.Objects) { delete(o.Claims, "prod-0-root") }, ""},
 		"etcd works":             {reports(quorum.Verdict{}, quorum.Verdict{}), ""},
 		"target unreachable":     {reports(unreachable, quorum.Verdict{}), ""},
@@ -92,10 +92,10 @@ func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
 		"down during its update": {reports(down, quorum.Verdict{Updating: "a revision is rolled out"}), "prod-0"},
 		"only the target says so": {func(o *quorum.Objects) {
 			reports(down, quorum.Verdict{})(o)
-			o.Instances[0].Status.Conditions = o.Instances[1].Status.Conditions
+			o.VMIs[0].Status.Conditions = o.VMIs[1].Status.Conditions
 		}, ""},
 		"paused VM": {func(o *quorum.Objects) {
-			o.Instances[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Paused", Status: corev1.ConditionTrue}}
+			o.VMIs[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "Paused", Status: corev1.ConditionTrue}}
 		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -108,7 +108,7 @@ func TestUnattendedRestartNeedsAllItsConditions(t *testing.T) {
 
 func (s *testEnv) cordon(host int) {
 	s.Helper()
-	node := fixture.Host(host)
+	node := fixture.Node(host)
 	node.Spec.Unschedulable = true
 	require.NoError(s, s.client.Update(s.Context(), node))
 	s.settle()

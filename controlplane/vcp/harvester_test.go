@@ -17,7 +17,7 @@ func harvesterClass() *storagev1.StorageClass {
 }
 
 func TestMemberOnHarvesterGetsClaimVolumesOnlyWhileItIsStopped(t *testing.T) {
-	c := newVMCluster(t, func(o *quorum.Objects) { o.Instances, o.Launchers = o.Instances[1:], o.Launchers[1:] }, harvesterClass())
+	c := newVMCluster(t, func(o *quorum.Objects) { o.VMIs, o.Launchers = o.VMIs[1:], o.Launchers[1:] }, harvesterClass())
 	require.NoError(t, c.scope().reconcileVMs(t.Context()))
 	require.NotNil(t, c.vm("prod-0").Spec.Template.Spec.Volumes[0].PersistentVolumeClaim)
 	require.NotNil(t, c.vm("prod-1").Spec.Template.Spec.Volumes[0].DataVolume)
@@ -38,7 +38,7 @@ func TestReplacedMemberGetsNoVMWhileAnOldClaimExists(t *testing.T) {
 	old.Namespace = "cp1"
 	c := newVMCluster(t, func(o *quorum.Objects) {
 		withoutDisks(o)
-		o.Machines, o.Instances, o.Launchers = o.Machines[1:], o.Instances[1:], o.Launchers[1:]
+		o.VMs, o.VMIs, o.Launchers = o.VMs[1:], o.VMIs[1:], o.Launchers[1:]
 		o.Plane.Annotations = map[string]string{markers.Replacing: `{"v": 1, "member": "prod-0", "stage": "Deleting", "vm": "old", "volumes": ["old-claim"]}`}
 	}, old)
 	require.ErrorContains(t, c.scope().createVM(t.Context(), "prod-0"), "has yet to delete PersistentVolumeClaim restored")

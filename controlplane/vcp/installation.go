@@ -38,6 +38,6 @@ func isInstallationSettled(m *quorum.Member) bool {
 		return false
 	}
 	stored := &m.Evidence.Previous
-	timedOut := stored.Phase == v1alpha1.MemberStalled && stored.Instance == m.Instance
+	timedOut := stored.Phase == v1alpha1.MemberStalled && stored.Instance == m.VMIUID
 	return !installation.HasFinished() || stored.Installed || timedOut
 }

@@ -21,15 +21,15 @@ func afterUnwatchedInstaller(end record.InstallerEnd) func(*quorum.Objects) {
 		o.Plane.Status.Members[0] = v1alpha1.MemberStatus{Name: "prod-0", Phase: v1alpha1.MemberOff, Data: v1alpha1.DataBlank}
 		o.Claims["prod-0-root"].Annotations = map[string]string{member.RecordAnnotation: member.BlankRecord(o.Plane.UID)}
 		iso := kubevirtv1.VolumeSource{DataVolume: &kubevirtv1.DataVolumeSource{Name: "iso"}}
-		o.Instances[0].Spec.Volumes = append(o.Instances[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
-		o.Machines[0].Spec.Template.Spec.Volumes = o.Instances[0].Spec.Volumes
-		o.Machines[0].Annotations[record.InstallationAnnotation] =
+		o.VMIs[0].Spec.Volumes = append(o.VMIs[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
+		o.VMs[0].Spec.Template.Spec.Volumes = o.VMIs[0].Spec.Volumes
+		o.VMs[0].Annotations[record.InstallationAnnotation] =
 			`{"v":1,"vm":"cp1-prod-0","vmi":"earlier","since":"2025-12-31T23:59:00Z","end":"` + string(end) + `"}`
 	}
 }
 
 func TestRecordOfAnInstallerEndsWhenItIsOfNoMoreUse(t *testing.T) {
-	noAgent := func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }
+	noAgent := func(o *quorum.Objects) { o.VMIs[0].Status.Conditions = nil }
 	timedOut := func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "20m" }
 	for name, c := range map[string]struct {
 		end   record.InstallerEnd

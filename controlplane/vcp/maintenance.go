@@ -25,6 +25,6 @@ func (s *scope) readWaits(ctx context.Context) error {
 	if err := s.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
 		return err
 	}
-	s.waits = maintenance.Waits(s.group, s.Hosts, maintenance.Requests(all.Items...))
+	s.waits = maintenance.Waits(s.group, s.Nodes, maintenance.Requests(all.Items...))
 	return nil
 }

@@ -38,7 +38,7 @@ func TestMessageSaysWhatTheControlPlaneWaitsFor(t *testing.T) {
 func TestMessageNamesTheDrainThatWaitsAndTheNodeThatItWaitsFor(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Launchers[0].Spec.NodeName = ""
-		o.Instances[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{
 			Conditions: []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: corev1.PodReasonUnschedulable}},
 		}
 	})

@@ -33,11 +33,11 @@ func newRestart(m *quorum.Member, vm *kubevirtv1.VirtualMachine, config *kubevir
 
 // isStopped reports whether an installed member has a VM, but no active VMI.
 func isStopped(m *quorum.Member) bool {
-	return m.Installed && m.Instance == "" && member.TemplateOf(m.VM) != nil
+	return m.Installed && m.VMIUID == "" && member.TemplateOf(m.VM) != nil
 }
 
 func presentSpec(m *quorum.Member) *kubevirtv1.VirtualMachineInstanceSpec {
-	if m.Instance != "" {
+	if m.VMIUID != "" {
 		return &m.VMI.Spec
 	}
 	return &m.VM.Spec.Template.Spec

@@ -15,8 +15,8 @@ import (
 func TestOrphanBeyondReplicasIsReclaimedAndAwaitsItsRemovalFromEtcd(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Spec.Replicas = 1
-		o.Machines[1].OwnerReferences, o.Machines[2].OwnerReferences = nil, nil
-		delete(o.Machines[2].Labels, markers.ManagedBy) // someone else's VM
+		o.VMs[1].OwnerReferences, o.VMs[2].OwnerReferences = nil, nil
+		delete(o.VMs[2].Labels, markers.ManagedBy) // someone else's VM
 	})
 	require.True(t, metav1.IsControlledBy(fetch[kubevirtv1.VirtualMachine](s, "prod-1"), s.plane()))
 	require.Empty(t, fetch[kubevirtv1.VirtualMachine](s, "prod-2").OwnerReferences)

@@ -38,9 +38,9 @@ func (s *scope) reconcileOwners(ctx context.Context) (err error) {
 
 // memberVMs returns the labelled VMs that have a member's name, whoever owns them.
 func (s *scope) memberVMs() (all []client.Object) {
-	for i := range s.Machines {
-		if vmpolicy.IndexOf(s.Plane, s.Machines[i].Name) >= 0 {
-			all = append(all, &s.Machines[i])
+	for i := range s.VMs {
+		if vmpolicy.IndexOf(s.Plane, s.VMs[i].Name) >= 0 {
+			all = append(all, &s.VMs[i])
 		}
 	}
 	return all

@@ -56,13 +56,13 @@ func (s *scope) freeDomains(spec *kubevirtv1.VirtualMachineInstanceSpec) []strin
 	launcher := corev1.PodSpec{NodeSelector: labels.Merge(spec.NodeSelector, addedByKubeVirt), Affinity: spec.Affinity, Tolerations: spec.Tolerations}
 	newMember := &quorum.Member{Pod: &corev1.Pod{Spec: launcher}}
 	free := sets.New[string]()
-	for name, node := range s.Hosts {
-		if node.Labels[key] != "" && (quorum.Hosts{name: node}).Spare(s.group, newMember) {
+	for name, node := range s.Nodes {
+		if node.Labels[key] != "" && (quorum.Nodes{name: node}).Spare(s.group, newMember) {
 			free.Insert(node.Labels[key])
 		}
 	}
 	for _, m := range s.group.Members {
-		if node := s.Hosts[m.Host]; node != nil {
+		if node := s.Nodes[m.Node]; node != nil {
 			free.Delete(node.Labels[key])
 			continue
 		}

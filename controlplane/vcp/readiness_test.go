@@ -167,7 +167,7 @@ func TestFailedPlacementOfAChangeStallsOutsideAMaintenance(t *testing.T) {
 	s.pass(time.Hour)
 	s.requireReadiness(v1alpha1.Reconciling, v1alpha1.ReasonAwaitingHost)
 
-	require.NoError(t, s.client.Update(t.Context(), fixture.Host(0)))
+	require.NoError(t, s.client.Update(t.Context(), fixture.Node(0)))
 	s.settle()
 	s.requireStallsAfterTimeout(v1alpha1.ReasonNoFreeHost)
 	require.Contains(t, s.warnings(), "Stalled is True")

@@ -24,7 +24,7 @@ func (s *scope) readinessInput(next step, failure error) readinessInput {
 		now:             s.now,
 		timeout:         s.Plane.Spec.Health.StartTimeout.Value(),
 	}
-	in.isUnderMaintenance = s.Hosts.UnderMaintenance(s.now)
+	in.isUnderMaintenance = s.Nodes.UnderMaintenance(s.now)
 	if since := s.Plane.Status.BlockedSince; since != nil {
 		in.blockedSince = since.Time
 	}

@@ -22,8 +22,8 @@ func TestReplacementEndsOnceTheNewMemberIsHealthy(t *testing.T) {
 		ends  bool
 	}{
 		"healthy":             {func(*quorum.Objects) {}, "new-claim", true},
-		"not healthy":         {func(o *quorum.Objects) { o.Instances[0].Status.Conditions = nil }, "new-claim", false},
-		"still the old VM":    {func(o *quorum.Objects) { o.Machines[0].UID = "old-vm" }, "new-claim", false},
+		"not healthy":         {func(o *quorum.Objects) { o.VMIs[0].Status.Conditions = nil }, "new-claim", false},
+		"still the old VM":    {func(o *quorum.Objects) { o.VMs[0].UID = "old-vm" }, "new-claim", false},
 		"still the old disks": {func(*quorum.Objects) {}, "old-claim", false},
 		"the command has yet to ask etcd": {
 			func(o *quorum.Objects) {

@@ -83,7 +83,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 	entry, hashes := fmt.Appendf(nil, `{"hash": %q}`, hash), (&scope{Reconciler: f.Reconciler}).hashesSecret()
 	hashes.Data, f.objects = map[string][]byte{}, []client.Object{hashes}
 	for n := range 30 {
-		f.objects = append(f.objects, fixture.Host(n))
+		f.objects = append(f.objects, fixture.Node(n))
 	}
 	f.owners = map[string][]metav1.OwnerReference{}
 	for n := range planes {
@@ -91,7 +91,7 @@ func (f *fleet) populate(t testing.TB, planes int) {
 		o.Plane.Finalizers, f.owners[o.Namespace] = []string{markers.Finalizer}, fixture.Owners(o.Plane)
 		o.Plane.Annotations = map[string]string{member.UsedAnnotation: "prod-0,prod-1,prod-2", markers.IdentityNamespace: o.Namespace}
 		f.objects, f.requests = append(f.objects, fixture.Namespaced(o)...), append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
-		for i, vm := range o.Machines {
+		for i, vm := range o.VMs {
 			var err error
 			entry, err = (&scope{Reconciler: f.Reconciler, Objects: o}).hashEntry(t.Context(), vm.Name, entry)
 			require.NoError(t, err)

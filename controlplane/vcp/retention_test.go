@@ -207,7 +207,7 @@ func TestLargerSizeExpandsTheClaimsIfTheirClassAllowsIt(t *testing.T) {
 	require.Equal(t, "212Gi", requested("prod-0-root"), "with room for the file system")
 	require.Equal(t, "200Gi", requested("prod-1-root"))
 	require.Empty(t, s.evicted)
-	require.Equal(t, fixture.ControlPlane("cp1").Instances[0].UID, s.plane().Status.Members[0].Instance)
+	require.Equal(t, fixture.ControlPlane("cp1").VMIs[0].UID, s.plane().Status.Members[0].Instance)
 }
 
 func TestStoppedControlPlaneSaysSoAndBlocksNoDrain(t *testing.T) {

@@ -52,7 +52,7 @@ func (s *schedule) applyStep(next step, seen *[5]model.Machine) {
 	case next.verb == update && m.Template == seen[i].Template:
 		m.Template = s.revision
 	case next.verb == evict:
-		s.Evict(next.member.Instance)
+		s.Evict(next.member.VMIUID)
 	case next.verb == discard && *m == seen[i]:
 		s.Stop(s.plane, m)
 	case next.verb == remove && m.Power == seen[i].Power && m.Instance == seen[i].Instance && !m.Deleted:

@@ -58,8 +58,8 @@ func (s *scope) checkRoom(ctx context.Context, m *quorum.Member) (string, error)
 	if lack, err := s.checkQuotas(ctx, m, config); lack != "" || err != nil {
 		return lack, err
 	}
-	nodes := slices.Collect(maps.Values(s.Hosts))
-	own := s.Hosts[m.Host]
+	nodes := slices.Collect(maps.Values(s.Nodes))
+	own := s.Nodes[m.Node]
 	if m.MayVote() && own != nil {
 		nodes = []*corev1.Node{own}
 	}

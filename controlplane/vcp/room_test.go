@@ -29,7 +29,7 @@ func requesting(memory string) []corev1.Container {
 // fillNodes leaves 28Gi on each of the members' nodes, and returns a function that frees the rest again.
 func (s *testEnv) fillNodes() (free func()) {
 	for i := range 3 {
-		node := fixture.Host(i).Name
+		node := fixture.Node(i).Name
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: node}, Spec: corev1.PodSpec{NodeName: node, Containers: requesting("100Gi")}}
 		require.NoError(s, s.client.Create(s.Context(), pod))
 	}
@@ -133,10 +133,10 @@ func (s *testEnv) addNeighbour(edit func(*v1alpha1.VirtualizedControlPlane)) {
 	o := fixture.ControlPlane("foreign")
 	o.Plane.Finalizers = []string{markers.Finalizer}
 	edit(o.Plane)
-	for i := range o.Machines {
-		o.Machines[i].Generation = 1
+	for i := range o.VMs {
+		o.VMs[i].Generation = 1
 	}
-	spare := fixture.Host(3)
+	spare := fixture.Node(3)
 	spare.Status.Allocatable[corev1.ResourceMemory] = resource.MustParse("50Gi")
 	for _, object := range append(fixture.Namespaced(o), spare) {
 		require.NoError(s, s.client.Create(s.Context(), object))

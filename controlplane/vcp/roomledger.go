@@ -110,7 +110,7 @@ func (s *scope) competitors(ctx context.Context, self restart, config *kubevirtv
 				continue
 			}
 			a, isAdmitted := s.room.admitted[member]
-			hasRestarted := m.Host != "" && m.VMI.Annotations[markers.Revision] == a.revision
+			hasRestarted := m.Node != "" && m.VMI.Annotations[markers.Revision] == a.revision
 			if isAdmitted && !hasRestarted {
 				pods = append(pods, a.pod)
 			} else if willLookForNode(m) || self.isStopped && isStopped(m) {
@@ -128,6 +128,6 @@ func willLookForNode(m *quorum.Member) bool {
 	if strategy, _ := m.VM.RunStrategy(); strategy == kubevirtv1.RunStrategyHalted {
 		return false
 	}
-	hasNewTemplate := m.Instance != "" && m.VMI.Annotations[markers.Revision] != vmpolicy.Revision(m.VM)
-	return hasNewTemplate || m.Phase == v1alpha1.MemberStopping || m.Phase == v1alpha1.MemberPending && m.Host == ""
+	hasNewTemplate := m.VMIUID != "" && m.VMI.Annotations[markers.Revision] != vmpolicy.Revision(m.VM)
+	return hasNewTemplate || m.Phase == v1alpha1.MemberStopping || m.Phase == v1alpha1.MemberPending && m.Node == ""
 }

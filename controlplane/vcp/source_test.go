@@ -34,8 +34,8 @@ func useImage(url string) func(*v1alpha1.VirtualizedControlPlaneSpec) {
 func newSingleMemberEnv(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec), others ...client.Object) *testEnv {
 	o := fixture.ControlPlane("cp1")
 	withoutDisks(o)
-	o.Machines, o.Plane.Spec.Replicas = nil, 1
-	o.Budgets[0].Spec = vmpolicy.BudgetSpec(1, vmpolicy.LauncherLabels("prod"))
+	o.VMs, o.Plane.Spec.Replicas = nil, 1
+	o.PDBs[0].Spec = vmpolicy.PDBSpec(1, vmpolicy.LauncherLabels("prod"))
 	edit(&o.Plane.Spec)
 	s := newEmptyTestEnv(t, append(fixture.Namespaced(o), others...)...)
 	s.settle()

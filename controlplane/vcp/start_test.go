@@ -59,7 +59,7 @@ func TestPlannedStartLosesQuorumOnlyAfterTheStartTimeout(t *testing.T) {
 func TestPlannedStartEndsWithTheFirstQuorum(t *testing.T) {
 	s := newStoppedEnv(t)
 	s.setRunStrategy(kubevirtv1.RunStrategyAlways, allMembers...)
-	for _, vmi := range fixture.ControlPlane("cp1").Instances {
+	for _, vmi := range fixture.ControlPlane("cp1").VMIs {
 		require.NoError(t, s.client.Create(t.Context(), &vmi))
 	}
 	s.settle()
@@ -76,17 +76,17 @@ func TestOnlyARecentPowerOnIsAPlannedStart(t *testing.T) {
 	}{
 		"a recent start":                      {time.Minute, func(*quorum.Objects) {}, quorum.Starting},
 		"a start that no controller has seen": {time.Hour, func(*quorum.Objects) {}, quorum.Lost},
-		"a node that is lost":                 {time.Minute, func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, quorum.Lost},
-		"deleted VMs":                         {time.Minute, func(o *quorum.Objects) { o.Machines, o.Instances = nil, nil }, quorum.Lost},
+		"a node that is lost":                 {time.Minute, func(o *quorum.Objects) { o.Nodes["host-0"].Status.Conditions = nil }, quorum.Lost},
+		"deleted VMs":                         {time.Minute, func(o *quorum.Objects) { o.VMs, o.VMIs = nil, nil }, quorum.Lost},
 	} {
 		o := fixture.ControlPlane("cp1")
 		o.Plane.Status.Conditions = []metav1.Condition{{Type: "Available", Reason: "Stopped"}}
-		o.Machines = o.Machines[:1]
-		o.Instances = o.Instances[:1]
-		o.Instances[0].CreationTimestamp.Time = fixture.Started
+		o.VMs = o.VMs[:1]
+		o.VMIs = o.VMIs[:1]
+		o.VMIs[0].CreationTimestamp.Time = fixture.Started
 		c.edit(o)
 		g := quorum.Observe(o, fixture.Started.Add(c.after))
 		require.Equal(t, c.want, g.State(), name)
-		require.Equal(t, c.want == quorum.Starting, o.Hosts.Failed(g) == 0, name)
+		require.Equal(t, c.want == quorum.Starting, o.Nodes.Failed(g) == 0, name)
 	}
 }

@@ -48,7 +48,7 @@ func (s *scope) updateStatus(ctx context.Context, next step, failure error) erro
 		m.Evidence.Remember(&status.Members[i], m.VM)
 		status.Members[i].Disks = slices.DeleteFunc(slices.Clone(status.Members[i].Disks), func(d v1alpha1.MemberDisk) bool { return s.isDiscarded(m, d.Name) })
 		status.Members[i].KnownAddresses = s.knownAddresses(m, next)
-		status.Members[i].RestartedInstance = restartedInstance(m, next)
+		status.Members[i].RestartedInstance = restartedVMI(m, next)
 	}
 	if equality.Semantic.DeepEqual(status, s.Plane.Status) {
 		return nil
@@ -87,14 +87,14 @@ const maxAddresses = 16
 func (s *scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
 	previous := s.previousStatus(m.Name)
 	status := v1alpha1.MemberStatus{
-		Name: m.Name, Phase: m.Phase, Message: m.HealthProblem.String(), Host: m.Host, Instance: m.Instance, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
+		Name: m.Name, Phase: m.Phase, Message: m.HealthProblem.String(), Host: m.Node, Instance: m.VMIUID, ReadySince: apiTime(m.Ready), GuestAgent: m.Agent,
 		Agentless: m.Agentless, Installed: m.Installed, InstallingSince: apiTime(m.InstallingSince), LastDisruption: previous.LastDisruption,
 		Cause: string(m.Cause()), TransitSince: apiTime(m.TransitSince), HungSince: apiTime(m.HungSince), UserDataProblem: s.userDataProblem(m),
 	}
-	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.Instance) {
+	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.VMIUID) {
 		status.LastDisruption = apiTime(s.now)
 	}
-	if m.Instance != "" {
+	if m.VMIUID != "" {
 		for _, nic := range m.VMI.Status.Interfaces {
 			if nic.Name != "" { // unnamed interfaces are internal to the guest
 				status.Addresses = append(status.Addresses, nic.IPs[:min(len(nic.IPs), maxAddresses)]...)

@@ -11,7 +11,7 @@ import (
 func TestRunningCloneIsNotCountedAsAHealthyMember(t *testing.T) {
 	s := newVMCluster(t, func(o *quorum.Objects) {
 		const name = "copy" // it keeps the label of the control plane
-		o.Machines[2].Name, o.Instances[2].Name, o.Plane.Status.Members[2].Name = name, name, name
+		o.VMs[2].Name, o.VMIs[2].Name, o.Plane.Status.Members[2].Name = name, name, name
 		o.Launchers[2].OwnerReferences[0].Name = name
 	}).scope()
 	require.True(t, s.group.Member("copy").Healthy())

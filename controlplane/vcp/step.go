@@ -39,8 +39,8 @@ func (s *scope) newCandidate(m *quorum.Member) candidate {
 	}
 	revision := vmpolicy.Revision(s.desired[m.Name])
 	c.oldTemplate = vmpolicy.Revision(m.VM) != revision
-	c.oldVMI = m.Instance != "" && m.VMI.Annotations[markers.Revision] != revision
-	c.restart = vmpolicy.RestartRequested(s.Plane, m.Instance)
+	c.oldVMI = m.VMIUID != "" && m.VMI.Annotations[markers.Revision] != revision
+	c.restart = vmpolicy.RestartRequested(s.Plane, m.VMIUID)
 	c.lostAddresses = s.hasLostAddresses(m)
 	c.hung = s.isDueForRestart(m)
 	c.blocker = s.checkRollout(m)
@@ -49,13 +49,13 @@ func (s *scope) newCandidate(m *quorum.Member) candidate {
 
 // checkRollout returns why the rollout should not restart the member, although quorum may allow that.
 func (s *scope) checkRollout(m *quorum.Member) problem.Problem {
-	if s.Hosts.Cordoned(m.Host) {
-		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "drain "+m.Host+", which restarts the member")
+	if s.Nodes.Cordoned(m.Node) {
+		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "drain "+m.Node+", which restarts the member")
 	}
 	// Drains go first: the restart of a healthy member could make two of them wait for each other.
-	drained := s.group.First(func(other *quorum.Member) bool { return s.Hosts.Cordoned(other.Host) })
+	drained := s.group.First(func(other *quorum.Member) bool { return s.Nodes.Cordoned(other.Node) })
 	if drained != nil && m.Healthy() {
-		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "finish the maintenance of "+drained.Host)
+		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "finish the maintenance of "+drained.Node)
 	}
 	if m.Pod == nil {
 		return problem.New(problem.PodNotFound, "its launcher pod was not found", "see the Events of its VMI")

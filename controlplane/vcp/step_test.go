@@ -54,16 +54,16 @@ func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Finalizers = []string{markers.Finalizer}
 	o.Plane.Annotations = map[string]string{member.UsedAnnotation: ""}
-	for i := range o.Machines {
-		o.Machines[i].Generation = 1
+	for i := range o.VMs {
+		o.VMs[i].Generation = 1
 	}
 	for _, edit := range edits {
 		edit(o)
 	}
 	objects := fixture.Namespaced(o)
-	for i := range o.Machines {
+	for i := range o.VMs {
 		disk := vmpolicy.DataVolumes(o.Plane, i)[0]
-		objects = append(objects, fixture.Host(i), disk)
+		objects = append(objects, fixture.Node(i), disk)
 	}
 	s := newEmptyTestEnv(t, objects...)
 	s.settle()
@@ -256,7 +256,7 @@ func TestRequestedRestartsAffectOnlyTheListedVMIs(t *testing.T) {
 
 func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
 	s := newTestEnv(t)
-	node := fixture.Host(2)
+	node := fixture.Node(2)
 	require.NoError(t, s.client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
 	s.changeSpec(moreCPUs)
 	require.Empty(t, s.updated())
@@ -265,7 +265,7 @@ func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
 
 func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
-		o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1]
+		o.Plane.Spec.Replicas, o.VMs = 1, o.VMs[:1]
 	})
 	s.changeSpec(moreCPUs)
 	require.Empty(t, s.evicted)
@@ -277,8 +277,8 @@ func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
 func TestRolloutFinishesWithoutAGuestAgent(t *testing.T) {
 	s := newTestEnv(t, withTarget, func(o *quorum.Objects) {
 		o.Plane.Status.Members, o.Plane.Spec.Health.InstallTimeout = nil, "15m"
-		for i := range o.Instances {
-			o.Instances[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
+		for i := range o.VMIs {
+			o.VMIs[i].Status.Conditions, o.Launchers[i].Status.Conditions = nil, nil
 		}
 	})
 	s.report(quorum.Verdict{})

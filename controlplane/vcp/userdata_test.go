@@ -64,7 +64,7 @@ func TestMemberWhoseOldUserDataIsGoneIsUpdatedButNotDrained(t *testing.T) {
 
 // The two members have the same problem in the same words, and only the hung one may go.
 func TestMissingUserDataOfAHungPeerDoesNotLetAHealthyMemberGo(t *testing.T) {
-	s := newTestEnv(t, withOldUserData, hangs(1), func(o *quorum.Objects) { o.Instances[0].Status.NodeName = "host-1" })
+	s := newTestEnv(t, withOldUserData, hangs(1), func(o *quorum.Objects) { o.VMIs[0].Status.NodeName = "host-1" })
 	s.createUserData("new", "userdata")
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.Paused = false })
 	require.Equal(t, "prod-1", s.evicted)
@@ -72,9 +72,9 @@ func TestMissingUserDataOfAHungPeerDoesNotLetAHealthyMemberGo(t *testing.T) {
 
 // withOldUserData pauses the change from the Secret old, which does not exist, to the Secret new.
 func withOldUserData(o *quorum.Objects) {
-	for i := range o.Machines {
+	for i := range o.VMs {
 		old := &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "old"}}
-		spec := &o.Machines[i].Spec.Template.Spec
+		spec := &o.VMs[i].Spec.Template.Spec
 		spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: vmpolicy.UserDataDisk, VolumeSource: kubevirtv1.VolumeSource{CloudInitNoCloud: old}})
 	}
 	o.Plane.Spec.Paused = true

@@ -249,7 +249,7 @@ func (s *scope) reconcileVMs(ctx context.Context) error {
 // syncVM reverts drift, and gives a member that is between two runs the defaults for the next. It treats any response
 // as synced, so that it never fights a mutating webhook and makes no call until the VM changes or stops.
 func (s *scope) syncVM(ctx context.Context, m *quorum.Member) error {
-	stopped := m.Instance == "" || m.Phase == v1alpha1.MemberStopping
+	stopped := m.VMIUID == "" || m.Phase == v1alpha1.MemberStopping
 	state := func(vm *kubevirtv1.VirtualMachine) string {
 		return vm.ResourceVersion + "/" + strconv.FormatBool(stopped)
 	}

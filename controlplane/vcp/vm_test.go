@@ -33,11 +33,11 @@ type vmCluster struct {
 func newVMCluster(t *testing.T, edit func(*quorum.Objects), extra ...client.Object) vmCluster {
 	t.Helper()
 	o := fixture.ControlPlane("cp1")
-	for i := range o.Machines {
-		o.Machines[i].Generation = 1
+	for i := range o.VMs {
+		o.VMs[i].Generation = 1
 	}
 	edit(o)
-	extra = append(extra, fixture.Host(0), fixture.Host(1), fixture.Host(2))
+	extra = append(extra, fixture.Node(0), fixture.Node(1), fixture.Node(2))
 	return vmCluster{t, fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(append(fixture.Namespaced(o), extra...)...).Build()}
 }
 
@@ -98,7 +98,7 @@ func TestDefaultsReachAMemberAtCreationUpdateOrRestart(t *testing.T) {
 
 func TestMissingPriorityClassIsNotUsed(t *testing.T) {
 	c := newVMCluster(t, func(o *quorum.Objects) {
-		o.Machines[0].Spec.Template.Spec.PriorityClassName = markers.MemberPriorityClass
+		o.VMs[0].Spec.Template.Spec.PriorityClassName = markers.MemberPriorityClass
 	})
 	s := c.scope()
 	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
@@ -110,7 +110,7 @@ func TestPausedControlPlaneKeepsDriftAndCreatesNoDisks(t *testing.T) {
 	for paused, want := range map[bool]struct{ cores, disks int }{true: {1, 0}, false: {8, 3}} {
 		c := newVMCluster(t, func(o *quorum.Objects) {
 			withoutDisks(o)
-			o.Plane.Spec.Paused, o.Plane.Spec.BMC.ResetProtection, o.Machines[0].Spec.Template.Spec.Domain.CPU.Cores = paused, "Refuse", 1
+			o.Plane.Spec.Paused, o.Plane.Spec.BMC.ResetProtection, o.VMs[0].Spec.Template.Spec.Domain.CPU.Cores = paused, "Refuse", 1
 		})
 		require.NoError(t, c.scope().reconcileVMs(t.Context()))
 		require.NoError(t, c.scope().reconcileVolumes(t.Context()))
@@ -124,7 +124,7 @@ func TestMemberOfAnEarlierControlPlaneIsReclaimed(t *testing.T) {
 	namespace := metav1.OwnerReference{APIVersion: "v1", Kind: "Namespace", Name: "cp1", UID: "namespace"}
 	c := newVMCluster(t, func(o *quorum.Objects) {
 		o.Plane.UID = "reinstalled"
-		o.Machines[1].OwnerReferences[0].Kind = "VirtualMachinePool"
+		o.VMs[1].OwnerReferences[0].Kind = "VirtualMachinePool"
 	})
 	require.NoError(t, c.scope().createVM(t.Context(), "prod-0"))
 	require.True(t, metav1.IsControlledBy(c.vm("prod-0"), c.scope().Plane))
@@ -136,7 +136,7 @@ func TestNothingIsCreatedBesideAnUnmanagedControlPlane(t *testing.T) {
 	clone := func() client.Object {
 		return &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "master-0", Labels: map[string]string{markers.Cluster: "prod"}}}
 	}
-	c := newVMCluster(t, func(o *quorum.Objects) { o.Machines = nil }, clone())
+	c := newVMCluster(t, func(o *quorum.Objects) { o.VMs = nil }, clone())
 	require.ErrorContains(t, c.scope().createVM(t.Context(), "prod-0"), "kubevirt-redfish adopt -n cp1 prod master-0")
 	require.Empty(t, c.dataVolumes())
 	require.NoError(t, newVMCluster(t, func(*quorum.Objects) {}, clone()).scope().adoptionError(), "a stray clone stops nothing")
@@ -144,8 +144,8 @@ func TestNothingIsCreatedBesideAnUnmanagedControlPlane(t *testing.T) {
 
 // unmanaged turns the fixture's members into VMs that consent to their adoption.
 func unmanaged(o *quorum.Objects) {
-	for i := range o.Machines {
-		vm := &o.Machines[i]
+	for i := range o.VMs {
+		vm := &o.VMs[i]
 		o.Plane.Spec.Members = append(o.Plane.Spec.Members, v1alpha1.Member{Name: vm.Name})
 		vm.OwnerReferences, vm.Labels, vm.Annotations = nil, map[string]string{markers.Cluster: "prod"}, map[string]string{markers.Adopt: string(o.Plane.UID)}
 		vm.Spec.Template.Spec.EvictionStrategy = nil
@@ -154,11 +154,11 @@ func unmanaged(o *quorum.Objects) {
 
 func TestAdoptionTakesAllVMsOrNone(t *testing.T) {
 	for name, edit := range map[string]func(*quorum.Objects){
-		"no consent":                 func(o *quorum.Objects) { o.Machines[2].Annotations = nil },
-		"consent for another object": func(o *quorum.Objects) { o.Machines[2].Annotations[markers.Adopt] = "earlier" },
-		"a rollout would restart it": func(o *quorum.Objects) { o.Instances[2].Annotations = nil },
+		"no consent":                 func(o *quorum.Objects) { o.VMs[2].Annotations = nil },
+		"consent for another object": func(o *quorum.Objects) { o.VMs[2].Annotations[markers.Adopt] = "earlier" },
+		"a rollout would restart it": func(o *quorum.Objects) { o.VMIs[2].Annotations = nil },
 		"its MAC would change": func(o *quorum.Objects) {
-			o.Machines[2].Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:5e:00:53:01"
+			o.VMs[2].Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:5e:00:53:01"
 		},
 		"not recorded as installed": func(o *quorum.Objects) { o.Plane.Status.Members = nil },
 		"paused":                    func(o *quorum.Objects) { o.Plane.Spec.Paused = true },
@@ -192,12 +192,12 @@ func TestDefaultsReachAMemberBetweenTwoRuns(t *testing.T) {
 		written bool
 	}{
 		"evicted": {terminatePod, true},
-		"crashed": {func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Failed }, true},
+		"crashed": {func(o *quorum.Objects) { o.VMIs[0].Status.Phase = kubevirtv1.Failed }, true},
 		"off": {func(o *quorum.Objects) {
-			o.Machines[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
-			o.Instances[0].Status.Phase = kubevirtv1.Succeeded
+			o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+			o.VMIs[0].Status.Phase = kubevirtv1.Succeeded
 		}, true},
-		"already starting": {func(o *quorum.Objects) { o.Instances[0].Status.Phase = kubevirtv1.Scheduling }, false},
+		"already starting": {func(o *quorum.Objects) { o.VMIs[0].Status.Phase = kubevirtv1.Scheduling }, false},
 		"paused":           {func(o *quorum.Objects) { terminatePod(o); o.Plane.Spec.Paused = true }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -218,7 +218,7 @@ func TestStoppedMemberCostsNoCallsOnceItHasTheDefaults(t *testing.T) {
 		c := newVMCluster(t, func(*quorum.Objects) {}, classes...)
 		first := c.scope()
 		require.NoError(t, first.reconcileVMs(t.Context()))
-		require.NoError(t, c.client.Delete(t.Context(), &first.Instances[0]))
+		require.NoError(t, c.client.Delete(t.Context(), &first.VMIs[0]))
 		stopped := c.scope()
 		stopped.planeCache = first.planeCache
 		require.NoError(t, stopped.reconcileVMs(t.Context()))

@@ -19,7 +19,7 @@ const serviceAccount = "system:serviceaccount:bmc:bmc"
 
 func startWithLimitedUser(t *testing.T) (admin, bmc cluster) {
 	t.Helper()
-	admin = startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays(), Users: []sim.User{{Name: serviceAccount, Token: "bmc-token", Rights: []sim.Permission{
+	admin = startCluster(t, sim.Options{Fleet: sim.DefaultFleet(), Delays: noDelays(), Users: []sim.User{{Name: serviceAccount, Token: "bmc-token", Permissions: []sim.Permission{
 		{Groups: []string{"kubevirt.io"}, Resources: []string{"virtualmachines"}, Verbs: []string{"get", "list", "watch"}},
 		{Groups: []string{"subresources.kubevirt.io"}, Resources: []string{"virtualmachines/start"}, Verbs: []string{"update"}, Namespaces: []string{"cp1"}},
 	}}}})

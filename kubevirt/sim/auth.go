@@ -25,8 +25,8 @@ type User struct {
 	Groups []string
 	// Audiences are the token's audiences. The default is the API server's.
 	Audiences []string
-	// Rights are the user's RBAC permissions. Nil allows everything.
-	Rights []Permission
+	// Permissions are the user's RBAC permissions. Nil allows everything.
+	Permissions []Permission
 }
 
 // Permission is an RBAC rule. "*" matches everything.
@@ -78,7 +78,7 @@ type attributes struct {
 func (u *users) isAllowed(a attributes) bool {
 	for _, user := range u.all() {
 		if user.Name == a.user {
-			return user.Rights == nil || slices.ContainsFunc(user.Rights, func(r Permission) bool { return r.allows(a) })
+			return user.Permissions == nil || slices.ContainsFunc(user.Permissions, func(r Permission) bool { return r.allows(a) })
 		}
 	}
 	return false

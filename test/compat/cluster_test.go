@@ -114,7 +114,7 @@ func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 			object.SetOwnerReferences(nil) // it would be garbage-collected before the VM exists
 		}
 		if object.GetKind() == "Node" { // the captured ones had no kubelet to report their resources
-			status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fixture.Host(0).Status)
+			status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fixture.Node(0).Status)
 			require.NoError(t, err)
 			require.NoError(t, unstructured.SetNestedField(object.Object, status["allocatable"], "status", "allocatable"))
 		}

@@ -41,7 +41,7 @@ func simulatedUsers() []sim.User {
 	for _, acct := range []account{reader, starter, vncUser, photographer} {
 		u := sim.User{Name: acct.user(simAccountNamespace), Token: acct.name}
 		for _, r := range acct.rules {
-			u.Rights = append(u.Rights, sim.Permission{Groups: []string{r.group}, Resources: []string{r.resource}, Verbs: []string{r.verb}, Namespaces: []string{simAccountNamespace}})
+			u.Permissions = append(u.Permissions, sim.Permission{Groups: []string{r.group}, Resources: []string{r.resource}, Verbs: []string{r.verb}, Namespaces: []string{simAccountNamespace}})
 		}
 		users = append(users, u)
 	}

@@ -44,7 +44,7 @@ const serviceUser = "system:serviceaccount:kubevirt-redfish:kubevirt-redfish"
 // newTenantEnv gives the server the listed permissions, or all if there are none.
 func newTenantEnv(t *testing.T, permissions ...sim.Permission) *tenantEnv {
 	t.Helper()
-	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: serviceUser, Token: "of the service", Rights: permissions}}})
+	cluster := simcluster.Start(t, sim.Options{Fleet: sim.DefaultFleet(), Users: []sim.User{{Name: serviceUser, Token: "of the service", Permissions: permissions}}})
 	client, err := kubernetes.NewForConfig(cluster.RESTConfig())
 	require.NoError(t, err)
 	_, err = client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: serverNamespace}}, metav1.CreateOptions{})

@@ -26,7 +26,7 @@ func fakeToken(account string) string {
 func serviceAccount(name string, permissions ...sim.Permission) sim.User {
 	return sim.User{
 		Name: "system:serviceaccount:tenant:" + name, UID: "uid of " + name, Groups: []string{"system:serviceaccounts", "system:authenticated"},
-		Token: fakeToken(name), Audiences: []string{"bmc"}, Rights: append([]sim.Permission{}, permissions...),
+		Token: fakeToken(name), Audiences: []string{"bmc"}, Permissions: append([]sim.Permission{}, permissions...),
 	}
 }
 

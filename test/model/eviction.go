@@ -44,7 +44,7 @@ func (w *World) readyPods(m *Machine) int {
 func (w *World) guardAllows(p *Plane, index int) bool {
 	g, _ := w.Watch(p)
 	m := g.Member(Name(index))
-	return m == nil || m.Instance != p.Machines[index].Instance || g.PhasesAllow(m)
+	return m == nil || m.VMIUID != p.Machines[index].Instance || g.PhasesAllow(m)
 }
 
 // Stop disrupts a VM voluntarily and checks the invariants. It excuses faults too recent for any watch to show.
@@ -106,7 +106,7 @@ func (w *World) group(p *Plane, seen *[5]Machine, tick int) *quorum.Group {
 var anyNode = &corev1.Pod{}
 
 func (m *Machine) member(tick int) *quorum.Member {
-	seen := &quorum.Member{Instance: m.Instance, Host: m.Host, Installed: true, Pod: anyNode, Unschedulable: m.Power == Pending}
+	seen := &quorum.Member{VMIUID: m.Instance, Node: m.Host, Installed: true, Pod: anyNode, Unschedulable: m.Power == Pending}
 	switch readyTick := max(m.ready, m.etcdHealthy); {
 	case m.Left:
 		seen.Phase = v1alpha1.MemberLeaving

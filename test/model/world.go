@@ -42,7 +42,7 @@ const (
 type World struct {
 	*rand.Rand
 	// Hosts are immutable; Edit replaces them.
-	Hosts  quorum.Hosts
+	Hosts  quorum.Nodes
 	Names  []string
 	Planes []*Plane
 	// Calm stops random faults.
@@ -100,7 +100,7 @@ type Machine struct {
 
 // New returns a world with the given number of nodes and control plane sizes.
 func New(r *rand.Rand, hosts int, sizes ...int) *World {
-	w := &World{Rand: r, Hosts: quorum.Hosts{}, tick: 100}
+	w := &World{Rand: r, Hosts: quorum.Nodes{}, tick: 100}
 	for i := range hosts {
 		name := "host-" + strconv.Itoa(i)
 		w.Names, w.Hosts[name] = append(w.Names, name), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}

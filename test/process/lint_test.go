@@ -115,7 +115,7 @@ func policyCluster(t *testing.T, permissions []sim.Permission) (cluster *sim.Ser
 	t.Helper()
 	fleet, err := sim.ParseFleet(strings.NewReader(policyFleet(t)))
 	require.NoError(t, err)
-	cluster = simcluster.Start(t, sim.Options{Fleet: fleet, Users: []sim.User{{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions}}})
+	cluster = simcluster.Start(t, sim.Options{Fleet: fleet, Users: []sim.User{{Name: "pipeline", Token: "of-the-pipeline", Permissions: permissions}}})
 	text, err := cluster.Kubeconfig()
 	require.NoError(t, err)
 	return cluster, harness.File(t, strings.ReplaceAll(string(text), cluster.RESTConfig().BearerToken, "of-the-pipeline"))
@@ -159,7 +159,7 @@ func TestLintRoleIsSufficientAndMinimal(t *testing.T) {
 	all := simcluster.Permissions(t, "lint")
 	cluster, kubeconfig := policyCluster(t, all)
 	lintWith := func(permissions []sim.Permission) lintResult {
-		cluster.SetUsers(sim.User{Name: "pipeline", Token: "of-the-pipeline", Rights: permissions})
+		cluster.SetUsers(sim.User{Name: "pipeline", Token: "of-the-pipeline", Permissions: permissions})
 		return runLint(t, kubeconfig, "-l", "vcp-cluster=prod")
 	}
 	require.Equal(t, lintResult{}, lintWith(all))

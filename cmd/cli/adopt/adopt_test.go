@@ -95,7 +95,7 @@ func (s *testEnv) start(vm *kubevirtv1.VirtualMachine, n int) {
 }
 
 func (s *testEnv) addPDB(name string, selector map[string]string) {
-	s.others = append(s.others, &policyv1.PodDisruptionBudget{ObjectMeta: s.meta(name), Spec: vmpolicy.BudgetSpec(3, selector)})
+	s.others = append(s.others, &policyv1.PodDisruptionBudget{ObjectMeta: s.meta(name), Spec: vmpolicy.PDBSpec(3, selector)})
 }
 
 func (s *testEnv) client() client.WithWatch {

@@ -243,7 +243,7 @@ func (s *state) warn() {
 
 // warnOfRunStrategy reports the lint finding that blocks drains, because adoption never changes the run strategy.
 func (s *state) warnOfRunStrategy(vm *kubevirtv1.VirtualMachine) {
-	for _, f := range vmpolicy.Audit(&vmpolicy.Inventory{Machines: []kubevirtv1.VirtualMachine{*vm}}, vmpolicy.Options{}).Findings {
+	for _, f := range vmpolicy.Audit(&vmpolicy.Inventory{VMs: []kubevirtv1.VirtualMachine{*vm}}, vmpolicy.Options{}).Findings {
 		if f.Rule == vmpolicy.RuleRunStrategy {
 			s.Warn(fmt.Sprintf("evictions and restarts of %s will be refused. %s Fix: %s", vm.Name, f.Reason, f.Fix))
 		}

@@ -63,7 +63,7 @@ func (p *controlPlane) readGroup(ctx context.Context) (*quorum.Group, error) {
 	if err := p.client.List(ctx, &vms, client.InNamespace(p.key.Namespace), client.MatchingLabels{markers.Cluster: p.key.Name}); err != nil {
 		return nil, fmt.Errorf("failed to list the VMs of %s: %w", p.key, err)
 	}
-	group := quorum.Observe(&quorum.Objects{Namespace: p.key.Namespace, Name: p.key.Name, Plane: p.vcp, Machines: vms.Items}, time.Now())
+	group := quorum.Observe(&quorum.Objects{Namespace: p.key.Namespace, Name: p.key.Name, Plane: p.vcp, VMs: vms.Items}, time.Now())
 	if group.First(func(m *quorum.Member) bool { return m.VM != nil }) == nil {
 		return nil, fmt.Errorf("namespace %s has no VMs of a control plane named %s", p.key.Namespace, p.key.Name)
 	}

@@ -20,7 +20,7 @@ import (
 func waitWithFailure(t *testing.T, failure error) ([]member, error) {
 	o := fixture.ControlPlane("cp1")
 	failures := 1
-	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&o.Machines[0]).WithInterceptorFuncs(interceptor.Funcs{
+	cluster := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(&o.VMs[0]).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			if failures--; failures == 0 {
 				return failure

@@ -32,7 +32,7 @@ func (in *installation) checkConnections(ctx context.Context) (r report) {
 	for i := range in.planes {
 		plane := &in.planes[i]
 		objects := &quorum.Objects{
-			Namespace: plane.Namespace, Name: plane.Name, Plane: plane, Machines: vmsByPlane[client.ObjectKeyFromObject(plane)],
+			Namespace: plane.Namespace, Name: plane.Name, Plane: plane, VMs: vmsByPlane[client.ObjectKeyFromObject(plane)],
 			OutOfScope: len(managed) > 0 && !slices.Contains(managed, plane.Namespace),
 		}
 		if p := quorum.Observe(objects, in.now).ConnectionProblem; p.Exists() {

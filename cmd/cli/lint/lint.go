@@ -45,7 +45,7 @@ func Run(ctx context.Context, c client.Reader, namespace string, options vmpolic
 	isSelected := func(vm kubevirtv1.VirtualMachine) bool {
 		return options.Selector == nil || options.Selector.Matches(labels.Set(vm.Labels))
 	}
-	if !slices.ContainsFunc(inventory.Machines, isSelected) {
+	if !slices.ContainsFunc(inventory.VMs, isSelected) {
 		return nil, noVMsError(namespace, options)
 	}
 	report.Unchecked = []string{"nothing was checked: all selected VMs have the label role=worker, and the rules apply only to control planes"}
@@ -115,7 +115,7 @@ func readInventory(ctx context.Context, c client.Reader, namespace string) (_ *v
 		}
 	}
 	return &vmpolicy.Inventory{
-		Machines: vms.Items, Instances: vmis.Items, Budgets: budgets.Items, Claims: claims.Items,
+		VMs: vms.Items, VMIs: vmis.Items, PDBs: budgets.Items, Claims: claims.Items,
 		Planes: planes.Items, Volumes: volumes.Items, Nodes: nodes.Items, KubeVirts: kubeVirts.Items,
 	}, unchecked, nil
 }

@@ -24,7 +24,7 @@ func newFleet() *fake.ClientBuilder {
 	for namespace, accepted := range map[string][]string{"a": {"termination-grace-period", "cpu-overcommit"}, "b": nil} {
 		o := fixture.ControlPlane(namespace)
 		o.Plane.Spec.AcceptedRules = accepted
-		o.Machines[0].Spec.Template.Spec.TerminationGracePeriodSeconds = new(int64(1))
+		o.VMs[0].Spec.Template.Spec.TerminationGracePeriodSeconds = new(int64(1))
 		builder.WithObjects(fixture.Namespaced(o)...)
 	}
 	return builder

@@ -104,7 +104,7 @@ func (c runner) awaitAbort(ctx context.Context, m *v1alpha1.HostMaintenance) err
 func (c runner) printManualAbort(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), adviceTimeout)
 	defer cancel()
-	nodes, err := hosting.Hosts(ctx, c.Client)
+	nodes, err := hosting.Nodes(ctx, c.Client)
 	if err != nil {
 		c.printf("warning: %s", err)
 	}
@@ -119,7 +119,7 @@ func (c runner) printManualAbort(ctx context.Context, name string) {
 }
 
 func (c runner) findOnlyActive(ctx context.Context) (string, error) {
-	nodes, err := hosting.Hosts(ctx, c.Client)
+	nodes, err := hosting.Nodes(ctx, c.Client)
 	if err != nil {
 		return "", err
 	}

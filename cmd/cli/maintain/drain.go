@@ -75,7 +75,7 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 		return nil, err
 	}
 	affected := slices.DeleteFunc(known(cluster.Groups), func(g *quorum.Group) bool {
-		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Host) }) == nil
+		return g.First(func(m *quorum.Member) bool { return slices.Contains(nodes, m.Node) }) == nil
 	})
 	var guardReachable *bool
 	var blockers []problem.Problem
@@ -107,7 +107,7 @@ func (c runner) Check(ctx context.Context, nodes []string) (*DrainCheck, error) 
 func describeLocalDisks(cluster *maintenance.Cluster, nodes []string) (warnings []string) {
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
-			if host := cluster.Hosts.WithDisksOf(m); slices.Contains(nodes, host) {
+			if host := cluster.Nodes.WithDisksOf(m); slices.Contains(nodes, host) {
 				warnings = append(warnings, fmt.Sprintf("%s has the disks of member %s of %s, so "+
 					"replace the member before you retire or wipe the node", host, m.Name, g))
 			}
@@ -127,7 +127,7 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 		blockers = append(blockers, refusalsOn(cluster, nodes, raisedPDBDenial)...)
 	}
 	for _, g := range cluster.Groups {
-		if g.Budgeted || g.Guarded && ptr.Deref(guardReachable, false) {
+		if g.HasProtectingPDB || g.Guarded && ptr.Deref(guardReachable, false) {
 			continue
 		}
 		for _, node := range nodes {
@@ -166,7 +166,7 @@ func raisedPDBDenial(g *quorum.Group, m *quorum.Member) problem.Problem {
 func refusalsOn(cluster *maintenance.Cluster, nodes []string, refusal func(*quorum.Group, *quorum.Member) problem.Problem) (all []problem.Problem) {
 	for _, g := range cluster.Groups {
 		for _, m := range g.Members {
-			if !slices.Contains(nodes, m.Host) {
+			if !slices.Contains(nodes, m.Node) {
 				continue
 			}
 			if p := refusal(g, m); p.Exists() {
@@ -203,7 +203,7 @@ func (c runner) DryRun(ctx context.Context, m *v1alpha1.HostMaintenance) error {
 	var stranded []string
 	oneAtATime := slices.Collect(slices.Chunk(nodes, 1))
 	err = parallel.Do(
-		func() (err error) { active, err = c.listActive(ctx, cluster.Hosts); return err },
+		func() (err error) { active, err = c.listActive(ctx, cluster.Nodes); return err },
 		func() error { c.probeGuard(ctx, cluster); return nil },
 		func() error { stranded = c.describeStranded(ctx, cluster, oneAtATime...); return nil },
 	)

@@ -31,20 +31,20 @@ type evacuation struct {
 func (e evacuation) objects() *quorum.Objects {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Name, o.OutOfScope = "unrelated", e.outOfScope
-	o.Instances[0].Spec.EvictionStrategy = &e.strategy
-	o.Launchers[0].Spec.Affinity = o.Instances[0].Spec.Affinity
+	o.VMIs[0].Spec.EvictionStrategy = &e.strategy
+	o.Launchers[0].Spec.Affinity = o.VMIs[0].Spec.Affinity
 	if e.migratable {
-		o.Instances[0].Status.Conditions = append(o.Instances[0].Status.Conditions,
+		o.VMIs[0].Status.Conditions = append(o.VMIs[0].Status.Conditions,
 			kubevirtv1.VirtualMachineInstanceCondition{Type: kubevirtv1.VirtualMachineInstanceIsMigratable, Status: corev1.ConditionTrue})
 	}
 	if e.spare {
-		o.Hosts["host-3"] = fixture.Host(3)
+		o.Nodes["host-3"] = fixture.Node(3)
 	}
 	if e.single {
-		o.Machines, o.Instances, o.Launchers = o.Machines[:1], o.Instances[:1], o.Launchers[:1]
+		o.VMs, o.VMIs, o.Launchers = o.VMs[:1], o.VMIs[:1], o.Launchers[:1]
 	}
 	if e.overridden {
-		o.Hosts["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
+		o.Nodes["host-0"].Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
 	}
 	return o
 }
@@ -52,7 +52,7 @@ func (e evacuation) objects() *quorum.Objects {
 func (e evacuation) cluster() *maintenance.Cluster {
 	o := e.objects()
 	o.Plane = nil
-	return &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	return &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 }
 
 func (e evacuation) runner(t *testing.T) (runner, *strings.Builder) {
@@ -61,7 +61,7 @@ func (e evacuation) runner(t *testing.T) (runner, *strings.Builder) {
 	c, out := newRestartRunner(o)
 	require.NoError(t, c.Client.Delete(t.Context(), o.Plane))
 	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
-	for _, node := range o.Hosts {
+	for _, node := range o.Nodes {
 		create(t, c, node)
 	}
 	c.Client = interceptor.NewClient(c.Client, interceptor.Funcs{

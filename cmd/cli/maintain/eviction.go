@@ -45,7 +45,7 @@ func (t *evictionTrial) run(ctx context.Context, groups []*quorum.Group, nodes [
 	for _, g := range groups {
 		for _, m := range g.Members {
 			canGo := !quorum.Drains{}.Check(g, m).Exists()
-			if canGo && m.MayVote() && m.Pod != nil && slices.Contains(nodes, m.Host) {
+			if canGo && m.MayVote() && m.Pod != nil && slices.Contains(nodes, m.Node) {
 				attempts = append(attempts, &attempt{group: g, member: m})
 			}
 		}
@@ -86,7 +86,7 @@ func (t *evictionTrial) try(ctx context.Context, a *attempt) error {
 
 // stopsDrain reports whether a real drain would get the same denial, and keep getting it.
 func (t *evictionTrial) stopsDrain(denial string, g *quorum.Group, m *quorum.Member) bool {
-	guardDeletesPod := t.guardReachable && (m.Override != nil || g.BudgetBlocks(m))
+	guardDeletesPod := t.guardReachable && (m.Override != nil || g.PDBBlocks(m))
 	if guardDeletesPod && strings.Contains(denial, "is not live-migratable") { // KubeVirt is not asked about a deletion
 		return false
 	}

@@ -26,11 +26,11 @@ type evictionAPI struct {
 func (api evictionAPI) check(t *testing.T) *DrainCheck {
 	c, _ := newRestartRunner(fixture.ControlPlane("cp1"))
 	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
-	node := fixture.Host(0)
+	node := fixture.Node(0)
 	if api.overridden {
 		node.Annotations = map[string]string{markers.Override: `{"controlPlanes": ["cp1/prod"], "until": "2027-01-01T00:00:00Z"}`}
 	}
-	create(t, c, node, fixture.Host(1), fixture.Host(2))
+	create(t, c, node, fixture.Node(1), fixture.Node(2))
 	c.Client = interceptor.NewClient(c.Client, interceptor.Funcs{
 		Create: func(_ context.Context, _ client.WithWatch, o client.Object, _ ...client.CreateOption) error {
 			o.(*authorizationv1.SelfSubjectAccessReview).Status.Allowed = !api.forbidden

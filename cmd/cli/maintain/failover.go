@@ -30,7 +30,7 @@ func (c runner) describeStranded(ctx context.Context, cluster *maintenance.Clust
 		for _, g := range cluster.Groups {
 			for _, m := range g.Members {
 				if short := shortages[capacity.Member{Plane: g.Key(), VM: m.Name}]; short.Exists() {
-					stranded.Add(g.Namespace+"/"+m.Name, describeStay(m.Host, short))
+					stranded.Add(g.Namespace+"/"+m.Name, describeStay(m.Node, short))
 				}
 			}
 		}

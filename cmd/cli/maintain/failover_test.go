@@ -16,10 +16,10 @@ import (
 func TestCheckAndDryRunNameTheMembersThatWouldStayDown(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	for i := range o.Launchers {
-		o.Launchers[i].Spec.Affinity = o.Instances[i].Spec.Affinity
+		o.Launchers[i].Spec.Affinity = o.VMIs[i].Spec.Affinity
 	}
 	c, out := newRestartRunner(o)
-	create(t, c, fixture.Host(0), fixture.Host(1), fixture.Host(2))
+	create(t, c, fixture.Node(0), fixture.Node(1), fixture.Node(2))
 	c.Client = interceptor.NewClient(c.Client, interceptor.Funcs{Create: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.CreateOption) error {
 		if _, isReview := o.(*authorizationv1.SelfSubjectAccessReview); isReview { // which denies the dry-run evictions
 			return nil
@@ -38,6 +38,6 @@ func TestCheckAndDryRunNameTheMembersThatWouldStayDown(t *testing.T) {
 	require.NoError(t, c.DryRun(t.Context(), &v1alpha1.HostMaintenance{Spec: v1alpha1.HostMaintenanceSpec{Hosts: []string{"host-0", "host-1"}}}))
 	require.Contains(t, out.String(), "warning: "+warning)
 
-	create(t, c, fixture.Host(3))
+	create(t, c, fixture.Node(3))
 	require.NotRegexp(t, "stay down", check().Warnings)
 }

@@ -25,9 +25,9 @@ const noStatusMessage = "waiting for the controller"
 // Maintain creates m if it selects nodes. With follow, it waits for m, keeps it current and fails unless it succeeds.
 func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follow bool) error {
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
-		nodes, err := hosting.Hosts(ctx, c.Client)
+		nodes, err := hosting.Nodes(ctx, c.Client)
 		if err == nil {
-			_, err = c.create(ctx, m, &maintenance.Cluster{Hosts: nodes})
+			_, err = c.create(ctx, m, &maintenance.Cluster{Nodes: nodes})
 		}
 		if err != nil {
 			return err
@@ -109,7 +109,7 @@ func (c runner) refresh(ctx context.Context, m *v1alpha1.HostMaintenance) error 
 }
 
 // listActive returns the HostMaintenances that are unfinished or have left one of nodes cordoned.
-func (c runner) listActive(ctx context.Context, nodes quorum.Hosts) ([]v1alpha1.HostMaintenance, error) {
+func (c runner) listActive(ctx context.Context, nodes quorum.Nodes) ([]v1alpha1.HostMaintenance, error) {
 	var all v1alpha1.HostMaintenanceList
 	err := c.Client.List(ctx, &all)
 	cordoning := map[string]bool{}

@@ -37,7 +37,7 @@ func (c runner) Override(ctx context.Context, node string, o quorum.Override) er
 	if err := c.sign(ctx, &o); err != nil {
 		return err
 	}
-	if err := hosting.Annotate(ctx, c.Client, cluster.Hosts[node], map[string]string{markers.Override: record.Encode(o)}); err != nil {
+	if err := hosting.Annotate(ctx, c.Client, cluster.Nodes[node], map[string]string{markers.Override: record.Encode(o)}); err != nil {
 		return err
 	}
 	c.printLines("warning: ", c.describeConsequences(ctx, cluster, &o, node))
@@ -82,7 +82,7 @@ func (c runner) OverrideControlPlanes(ctx context.Context, o quorum.Override) er
 
 // RemoveControlPlaneOverrides ends the overrides for all nodes that name these control planes, even if those are gone.
 func (c runner) RemoveControlPlaneOverrides(ctx context.Context, planes []string) error {
-	hosts, err := hosting.Hosts(ctx, c.Client)
+	hosts, err := hosting.Nodes(ctx, c.Client)
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (c runner) RemoveControlPlaneOverrides(ctx context.Context, planes []string
 // may edit the same lists, so it starts again after a conflict. Nodes that are done cost no call.
 func (c runner) replaceOnAllNodes(ctx context.Context, planes []string, next *quorum.Override) error {
 	return apiretry.OnError(conflictRetry, apierrors.IsConflict, func() error {
-		hosts, err := hosting.Hosts(ctx, c.Client)
+		hosts, err := hosting.Nodes(ctx, c.Client)
 		if err != nil {
 			return err
 		}
@@ -176,7 +176,7 @@ func (c runner) RemoveOverride(ctx context.Context, name string) error {
 
 // warnOfOverrides lists those that remain after a removal, which may not have restored the protection that the user expects.
 func (c runner) warnOfOverrides(ctx context.Context) error {
-	hosts, err := hosting.Hosts(ctx, c.Client)
+	hosts, err := hosting.Nodes(ctx, c.Client)
 	if err != nil {
 		return err
 	}
@@ -184,7 +184,7 @@ func (c runner) warnOfOverrides(ctx context.Context) error {
 	return nil
 }
 
-func (c runner) describeOverrides(hosts quorum.Hosts) (all []string) {
+func (c runner) describeOverrides(hosts quorum.Nodes) (all []string) {
 	for _, name := range slices.Sorted(maps.Keys(hosts)) {
 		if o := quorum.OverrideOf(hosts[name], c.Now()); o != nil {
 			all = append(all, describeOverride(name, o))

@@ -16,7 +16,7 @@ import (
 // adds the override to the cluster's members.
 func (c runner) describeConsequences(ctx context.Context, cluster *maintenance.Cluster, o *quorum.Override, node string) (all []string) {
 	groups := slices.DeleteFunc(slices.Clone(cluster.Groups), func(g *quorum.Group) bool { return o.For(g) == nil })
-	isOnNode := func(m *quorum.Member) bool { return node == "" || m.Host == node }
+	isOnNode := func(m *quorum.Member) bool { return node == "" || m.Node == node }
 	for _, g := range groups {
 		for _, m := range g.Members {
 			// A node's own override goes further than one for all nodes.
@@ -44,7 +44,7 @@ func (c runner) describeConsequences(ctx context.Context, cluster *maintenance.C
 
 // describeConsequence returns "" for a member that needs no override.
 func describeConsequence(cluster *maintenance.Cluster, g *quorum.Group, m *quorum.Member, isGuardDown bool) string {
-	drains := quorum.Drains{Groups: cluster.Groups, Hosts: withCordon(cluster.Hosts, m.Host)}
+	drains := quorum.Drains{Groups: cluster.Groups, Nodes: withCordon(cluster.Nodes, m.Node)}
 	if blocker := drains.Check(g, m); blocker.Exists() {
 		return m.Name + " still waits: " + blocker.String()
 	}
@@ -58,14 +58,14 @@ func describeConsequence(cluster *maintenance.Cluster, g *quorum.Group, m *quoru
 	if !overridden.Exists() {
 		return ""
 	}
-	if podIsKept && len(g.Budgets) > 0 {
+	if podIsKept && len(g.PDBs) > 0 {
 		return m.Name + " may still be kept by its PodDisruptionBudget, which the eviction guard cannot bypass now: " + overridden.Detail
 	}
 	return m.Name + " can now be evicted although " + overridden.Detail
 }
 
 // withCordon returns the nodes as they are once a drain of one has begun.
-func withCordon(hosts quorum.Hosts, name string) quorum.Hosts {
+func withCordon(hosts quorum.Nodes, name string) quorum.Nodes {
 	if hosts[name] == nil {
 		return hosts
 	}

@@ -43,9 +43,9 @@ func TestRemovalOfAnOverrideSaysWhatHasEndedAndWhatRemains(t *testing.T) {
 	} {
 		c, out := newRestartRunner(fixture.ControlPlane("cp1"))
 		c.Now = func() time.Time { return fixture.Started }
-		node := fixture.Host(0)
+		node := fixture.Node(0)
 		node.Annotations = map[string]string{markers.Override: override, markers.ControlPlaneOverrides: "[" + override + "]"}
-		create(t, c, node, fixture.Host(1))
+		create(t, c, node, fixture.Node(1))
 
 		require.NoError(t, test.remove(c))
 		require.Contains(t, out.String(), result)
@@ -67,13 +67,13 @@ func TestOverridePromisesOnlyWhatTheGuardThenAdmits(t *testing.T) {
 		"another control plane blocks": {time.Hour, true, "prod-1 still waits: the drain of host-1 waits for its turn: in namespace cp2"},
 	} {
 		o := fixture.ControlPlane("cp1")
-		o.Instances[0].Status.Phase = kubevirtv1.Scheduled
+		o.VMIs[0].Status.Phase = kubevirtv1.Scheduled
 		c, out := newRestartRunner(o)
 		c.Now = func() time.Time { return fixture.Started.Add(test.pendingFor) }
-		create(t, c, fixture.Host(0), fixture.Host(1), fixture.Host(2))
+		create(t, c, fixture.Node(0), fixture.Node(1), fixture.Node(2))
 		if test.otherIsBlocking {
 			other := fixture.ControlPlane("cp2")
-			other.Machines[1].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual)
+			other.VMs[1].Spec.RunStrategy = new(kubevirtv1.RunStrategyManual)
 			create(t, c, fixture.Namespaced(other)...)
 		}
 		acceptReview := func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return nil }
@@ -85,10 +85,10 @@ func TestOverridePromisesOnlyWhatTheGuardThenAdmits(t *testing.T) {
 		require.NoError(t, c.OverrideControlPlanes(t.Context(), quorum.Override{ControlPlanes: []string{"cp1/prod"}, Until: c.Now().Add(time.Hour)}))
 		require.Contains(t, out.String(), test.want, name)
 
-		node := fixture.Host(1)
+		node := fixture.Node(1)
 		require.NoError(t, c.Client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
 		gate := eviction.Gate{Client: c.Client, Now: c.Now}
-		decision, err := gate.Check(t.Context(), client.ObjectKeyFromObject(o.Plane), o.Instances[1].UID)
+		decision, err := gate.Check(t.Context(), client.ObjectKeyFromObject(o.Plane), o.VMIs[1].UID)
 		require.NoError(t, err)
 		require.Equal(t, decision.Blocker == "", strings.Contains(out.String(), "prod-1 can now be evicted"), name)
 	}
@@ -96,9 +96,9 @@ func TestOverridePromisesOnlyWhatTheGuardThenAdmits(t *testing.T) {
 
 func TestOverridePromisesNoEvictionWithoutTheGuard(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Instances[0].Status.Phase = kubevirtv1.Scheduled
+	o.VMIs[0].Status.Phase = kubevirtv1.Scheduled
 	c, _ := newRestartRunner(o)
-	cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 	consequences := c.describeConsequences(t.Context(), cluster, &quorum.Override{ControlPlanes: []string{"cp1/prod"}}, "host-1")
 	require.Len(t, consequences, 1)
 	require.Contains(t, consequences[0], "prod-1 may still be kept by its PodDisruptionBudget")

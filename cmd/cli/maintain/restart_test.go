@@ -46,9 +46,9 @@ func TestRestartRejectsWhatCannotBeDone(t *testing.T) {
 		members []string
 	}{
 		`"prod-3" is not a member`: {func(*quorum.Objects) {}, []string{"prod-0", "prod-3"}},
-		"prod-1 is not running":    {func(o *quorum.Objects) { o.Instances[1].Status.Phase = kubevirtv1.Succeeded }, []string{"prod-1"}},
+		"prod-1 is not running":    {func(o *quorum.Objects) { o.VMIs[1].Status.Phase = kubevirtv1.Succeeded }, []string{"prod-1"}},
 		"set spec.allowDowntime":   {func(o *quorum.Objects) { o.Plane.Spec.Replicas = 1 }, nil},
-		"no member of cp1/prod":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Instances[0].Status.Phase = 1, kubevirtv1.Failed }, nil},
+		"no member of cp1/prod":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.VMIs[0].Status.Phase = 1, kubevirtv1.Failed }, nil},
 	} {
 		o := fixture.ControlPlane("cp1")
 		c.edit(o)
@@ -87,7 +87,7 @@ func TestRestartEndsWhenTheMemberIsBackOrTheRequestIsGone(t *testing.T) {
 				result <- c.Restart(t.Context(), RestartOptions{Plane: restartedPlane, Members: []string{"prod-1"}, Timeout: 3 * time.Second})
 			}()
 			synctest.Wait()
-			plane, vmi := readRestartedPlane(t, c), o.Instances[1].DeepCopy()
+			plane, vmi := readRestartedPlane(t, c), o.VMIs[1].DeepCopy()
 			if edit(plane); plane.Annotations != nil {
 				require.NoError(t, c.Client.Delete(t.Context(), vmi))
 				vmi.UID, vmi.ResourceVersion = "new", ""

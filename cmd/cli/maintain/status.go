@@ -84,14 +84,14 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 	var active []v1alpha1.HostMaintenance
 	var guardReachable *bool
 	err = parallel.Do(
-		func() (err error) { active, err = c.listActive(ctx, cluster.Hosts); return err },
+		func() (err error) { active, err = c.listActive(ctx, cluster.Nodes); return err },
 		func() error { guardReachable = c.probeGuard(ctx, &selected); return nil },
 	)
 	if err != nil && !meta.IsNoMatchError(err) {
 		return nil, err
 	}
 	r := &Report{ControlPlanes: c.describePlanes(selected.Groups, guardReachable), Nodes: []Node{}, Maintenances: []Maintenance{}}
-	nodes := slices.Sorted(maps.Keys(cluster.Hosts))
+	nodes := slices.Sorted(maps.Keys(cluster.Nodes))
 	for _, name := range nodes {
 		if scope == (Scope{}) || slices.ContainsFunc(selected.Groups, func(g *quorum.Group) bool { return len(g.On(name)) > 0 }) {
 			r.Nodes = append(r.Nodes, describeNode(cluster, name, drainBlockers(cluster, []string{name}, guardReachable)))
@@ -241,7 +241,7 @@ func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maint
 	var isLeaderless bool
 	err = parallel.Do(
 		func() (err error) {
-			cluster.Groups, cluster.Hosts, err = hosting.Groups(ctx, c.Client, now)
+			cluster.Groups, cluster.Nodes, err = hosting.Groups(ctx, c.Client, now)
 			return err
 		},
 		func() (err error) { cluster.Others, err = maintenance.ReadOthers(ctx, c.Client, now); return err },
@@ -251,11 +251,11 @@ func (c runner) readCluster(ctx context.Context, nodes []string) (cluster *maint
 		return nil, err
 	}
 	for _, name := range nodes {
-		if cluster.Hosts[name] == nil {
+		if cluster.Nodes[name] == nil {
 			return nil, fmt.Errorf("node %q not found", name)
 		}
 	}
-	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Hosts)...)
+	cluster.Others.Warnings = append(cluster.Others.Warnings, c.describeOverrides(cluster.Nodes)...)
 	if isLeaderless {
 		cluster.Others.Warnings = append(cluster.Others.Warnings, noLeader+"maintenance is stalled and only PDBs protect control planes")
 	}
@@ -287,7 +287,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 		_, blocker := g.CheckNodes()
 		p := ControlPlane{
 			Namespace: g.Namespace, Name: g.Name, State: g.State(), HealthyMembers: g.Count((*quorum.Member).Healthy), Size: g.Size(),
-			PodDisruptionBudgets: known(g.Budgets), Guarded: new(false), DisruptionAllowed: new(!blocker.Exists()),
+			PodDisruptionBudgets: known(g.PDBs), Guarded: new(false), DisruptionAllowed: new(!blocker.Exists()),
 			DrainBlocker: blocker.String(), DrainCause: blocker.Cause, blocker: blocker, EtcdVerified: g.Unverified == "",
 		}
 		if g.Guarded {
@@ -302,7 +302,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 }
 
 func (c runner) describeMember(m *quorum.Member) Member {
-	described := Member{Name: m.Name, Node: m.Host, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.HealthProblem.String(), Cause: m.Cause(), problem: m.HealthProblem}
+	described := Member{Name: m.Name, Node: m.Node, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.HealthProblem.String(), Cause: m.Cause(), problem: m.HealthProblem}
 	if c.wide {
 		described.details = []string{string(m.Evidence.Data), yesNo(&m.Agent), strings.Join(addressesOf(m), ",")}
 	}
@@ -311,7 +311,7 @@ func (c runner) describeMember(m *quorum.Member) Member {
 
 // addressesOf returns the first address of each of the VM's interfaces. Those without a name are internal to the guest.
 func addressesOf(m *quorum.Member) (addresses []string) {
-	if m.Instance == "" {
+	if m.VMIUID == "" {
 		return nil
 	}
 	for _, nic := range m.VMI.Status.Interfaces {
@@ -323,10 +323,10 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 }
 
 func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.Problem) Node {
-	n := Node{Name: name, Ready: cluster.Hosts.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
+	n := Node{Name: name, Ready: cluster.Nodes.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
 	n.SafeToDrain = len(n.Blockers) == 0
-	if n.Cordoned = cluster.Hosts.Cordoned(name); n.Cordoned {
-		n.CordonedBy = cluster.Hosts[name].Annotations[markers.CordonedBy]
+	if n.Cordoned = cluster.Nodes.Cordoned(name); n.Cordoned {
+		n.CordonedBy = cluster.Nodes[name].Annotations[markers.CordonedBy]
 	}
 	for _, g := range cluster.Groups {
 		for _, m := range g.On(name) {

@@ -39,11 +39,11 @@ func create(t *testing.T, c runner, objects ...client.Object) {
 // failList. The guard does not answer.
 func newStatusRunner(t *testing.T, failList func(namespace string) error) runner {
 	o := fixture.ControlPlane("cp1")
-	o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1]
-	o.Budgets[0].Spec.MinAvailable.IntVal = 1
+	o.Plane.Spec.Replicas, o.VMs = 1, o.VMs[:1]
+	o.PDBs[0].Spec.MinAvailable.IntVal = 1
 	c, _ := newRestartRunner(o)
 	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
-	create(t, c, fixture.Host(0), fixture.Host(1))
+	create(t, c, fixture.Node(0), fixture.Node(1))
 	c.Client = interceptor.NewClient(c.Client, interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			if err := failList((&client.ListOptions{}).ApplyOptions(options).Namespace); err != nil {
@@ -69,7 +69,7 @@ func TestStatusNamesHeldChangesAndGivesNoStaleAdvice(t *testing.T) {
 	o.Plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonConfirmationRequired}}
 	c, out := newRestartRunner(o)
 	dead := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "host-0"}, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}}}
-	create(t, c, dead, fixture.Host(1), fixture.Host(2))
+	create(t, c, dead, fixture.Node(1), fixture.Node(2))
 	r, err := c.Status(t.Context(), Scope{})
 	require.NoError(t, err)
 	c.PrintReport(r)
@@ -154,7 +154,7 @@ func TestJSONIsStable(t *testing.T) {
 
 func TestSoundClusterHasNoWarning(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	cluster := maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	cluster := maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 	require.Empty(t, cluster.Warnings([]string{"host-0", "host-1", "host-2"}))
 }
 
@@ -162,7 +162,7 @@ func TestLongReasonsArePrintedOnceBelowTheTables(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	c, out := newRestartRunner(o)
 	c.Now = func() time.Time { return fixture.Started.Add(time.Hour) }
-	create(t, c, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "host-0"}}, fixture.Host(1), fixture.Host(2))
+	create(t, c, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "host-0"}}, fixture.Node(1), fixture.Node(2))
 	r, err := c.Status(t.Context(), Scope{})
 	require.NoError(t, err)
 	c.PrintReport(r)
@@ -193,19 +193,19 @@ func TestCheckReliesOnlyOnProtectionThatIsInstalled(t *testing.T) {
 		guardReachable *bool
 		safe           bool
 	}{
-		"guard":                       {func(o *quorum.Objects) { o.Budgets = nil }, new(true), true},
+		"guard":                       {func(o *quorum.Objects) { o.PDBs = nil }, new(true), true},
 		"PDB":                         {func(*quorum.Objects) {}, new(false), true},
-		"unreachable guard":           {func(o *quorum.Objects) { o.Budgets = nil }, new(false), false},
-		"guard of unknown state":      {func(o *quorum.Objects) { o.Budgets = nil }, nil, false},
-		"guard that is not asked for": {func(o *quorum.Objects) { o.Budgets, o.Plane = nil, nil }, new(true), false},
-		"PDB that allows two":         {func(o *quorum.Objects) { o.Budgets[0].Spec.MinAvailable.IntVal = 1 }, new(false), false},
+		"unreachable guard":           {func(o *quorum.Objects) { o.PDBs = nil }, new(false), false},
+		"guard of unknown state":      {func(o *quorum.Objects) { o.PDBs = nil }, nil, false},
+		"guard that is not asked for": {func(o *quorum.Objects) { o.PDBs, o.Plane = nil, nil }, new(true), false},
+		"PDB that allows two":         {func(o *quorum.Objects) { o.PDBs[0].Spec.MinAvailable.IntVal = 1 }, new(false), false},
 		"PDB that misses a pod":       {func(o *quorum.Objects) { o.Launchers[1].Labels = nil }, new(false), false},
-		"PDB without a probe":         {func(o *quorum.Objects) { o.Instances[1].Spec.ReadinessProbe = nil }, new(false), false},
+		"PDB without a probe":         {func(o *quorum.Objects) { o.VMIs[1].Spec.ReadinessProbe = nil }, new(false), false},
 	} {
 		o := fixture.ControlPlane("cp1")
-		o.Instances[1].Status.NodeName, o.Launchers[1].Spec.NodeName = "host-0", "host-0"
+		o.VMIs[1].Status.NodeName, o.Launchers[1].Spec.NodeName = "host-0", "host-0"
 		c.edit(o)
-		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 		require.Equal(t, c.safe, len(drainBlockers(cluster, []string{"host-0"}, c.guardReachable)) == 0, name)
 		require.Empty(t, drainBlockers(cluster, []string{"host-2"}, new(true)), name)
 	}
@@ -213,8 +213,8 @@ func TestCheckReliesOnlyOnProtectionThatIsInstalled(t *testing.T) {
 
 func TestCheckApprovesNoEvictionThatThePDBDeniesWhileTheGuardIsDown(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Budgets[0].Spec.MinAvailable.IntVal = 3
-	cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+	o.PDBs[0].Spec.MinAvailable.IntVal = 3
+	cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 	require.Empty(t, drainBlockers(cluster, []string{"host-0"}, new(true)))
 	blockers := drainBlockers(cluster, []string{"host-0"}, new(false))
 	require.Len(t, blockers, 1)
@@ -225,8 +225,8 @@ func TestCheckNamesARaisedPDBBesideItsCauseWhileTheGuardIsDown(t *testing.T) {
 	causes := func(minAvailable int32, guardReachable *bool) (all []problem.Cause) {
 		o := fixture.ControlPlane("cp1")
 		o.Plane.Spec.AcceptedRules = nil
-		o.Budgets[0].Spec.MinAvailable.IntVal = minAvailable
-		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Hosts: o.Hosts}
+		o.PDBs[0].Spec.MinAvailable.IntVal = minAvailable
+		cluster := &maintenance.Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 		for _, blocker := range drainBlockers(cluster, []string{"host-0"}, guardReachable) {
 			all = append(all, blocker.Cause)
 		}
@@ -240,7 +240,7 @@ func TestCheckNamesARaisedPDBBesideItsCauseWhileTheGuardIsDown(t *testing.T) {
 
 func TestScopeHidesOtherControlPlanesButNotTheirBlockers(t *testing.T) {
 	c := newStatusRunner(t, never)
-	create(t, c, fixture.Host(2), fixture.Host(3))
+	create(t, c, fixture.Node(2), fixture.Node(3))
 	create(t, c, fixture.Namespaced(fixture.ControlPlane("cp2"))...)
 	r, err := c.Status(t.Context(), Scope{Namespace: "cp2"})
 	require.NoError(t, err)
@@ -280,7 +280,7 @@ func TestWatchShowsChangesAndOutlastsAnOutage(t *testing.T) {
 			}
 			return nil
 		})
-		time.AfterFunc(9*time.Second, func() { _ = c.Client.Create(t.Context(), fixture.Host(2)) })
+		time.AfterFunc(9*time.Second, func() { _ = c.Client.Create(t.Context(), fixture.Node(2)) })
 		ctx, cancel := context.WithTimeout(t.Context(), 200*time.Second)
 		defer cancel()
 		var shown []time.Duration
@@ -294,7 +294,7 @@ func TestWatchShowsChangesAndOutlastsAnOutage(t *testing.T) {
 func TestStatusAsksToConnectAgainIfPermissionsAreMissing(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
-	o.Machines[0].Annotations[markers.TargetHealth] = `{"v": 1, "limited": true}`
+	o.VMs[0].Annotations[markers.TargetHealth] = `{"v": 1, "limited": true}`
 	c, out := newRestartRunner(o)
 	r, err := c.Status(t.Context(), Scope{})
 	require.NoError(t, err)
@@ -304,9 +304,9 @@ func TestStatusAsksToConnectAgainIfPermissionsAreMissing(t *testing.T) {
 
 func TestControlPlaneThatIsOffAllowsADrain(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Instances, o.Launchers = nil, nil
+	o.VMIs, o.Launchers = nil, nil
 	c, _ := newRestartRunner(o)
-	create(t, c, fixture.Host(0))
+	create(t, c, fixture.Node(0))
 	r, err := c.Status(t.Context(), Scope{})
 	require.NoError(t, err)
 	require.Zero(t, r.ControlPlanes[0].HealthyMembers)

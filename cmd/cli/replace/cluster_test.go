@@ -67,7 +67,7 @@ type cluster struct {
 func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	o := fixture.ControlPlane(namespace)
 	o.Plane.Spec.Start, o.Plane.Spec.DataDisks = false, []v1alpha1.DataDisk{{Name: "etcd", Disk: v1alpha1.Disk{Size: "8Gi"}}}
-	attach(&o.Machines[0], claimVolume("etcd", replaced+"-etcd"))
+	attach(&o.VMs[0], claimVolume("etcd", replaced+"-etcd"))
 	o.Claims = nil // createVolumes adds them
 	if edit != nil {
 		edit(o)
@@ -77,14 +77,14 @@ func newCluster(t *testing.T, edit func(*quorum.Objects)) *cluster {
 	for _, object := range fixture.Namespaced(o) {
 		c.create(object.DeepCopyObject().(client.Object))
 	}
-	for _, node := range o.Hosts {
+	for _, node := range o.Nodes {
 		c.create(node)
 	}
 	c.create(&storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "standard", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}}})
 	c.createPlatform()
-	for i := range o.Machines {
+	for i := range o.VMs {
 		c.createVolumes(i)
-		c.create(newClaim("state-of-"+o.Machines[i].Name, map[string]string{record.PersistentStateLabel: o.Machines[i].Name}))
+		c.create(newClaim("state-of-"+o.VMs[i].Name, map[string]string{record.PersistentStateLabel: o.VMs[i].Name}))
 	}
 	return c
 }
@@ -124,7 +124,7 @@ func (c *cluster) plane() *v1alpha1.VirtualizedControlPlane {
 	return &plane
 }
 
-func (c *cluster) name() string { return c.original.Machines[c.index].Name }
+func (c *cluster) name() string { return c.original.VMs[c.index].Name }
 
 func (c *cluster) vm() *kubevirtv1.VirtualMachine {
 	var vm kubevirtv1.VirtualMachine
@@ -162,7 +162,7 @@ func (c *cluster) advance() {
 		require.NoError(c.t, err)
 		c.create(vm)
 	case running && isHalted(vm):
-		require.NoError(c.t, errors.Join(c.Delete(c.t.Context(), &c.original.Instances[c.index]), c.Delete(c.t.Context(), &c.original.Launchers[c.index])))
+		require.NoError(c.t, errors.Join(c.Delete(c.t.Context(), &c.original.VMIs[c.index]), c.Delete(c.t.Context(), &c.original.Launchers[c.index])))
 	case !running && !isHalted(vm):
 		c.startGuest()
 	case !running && len(terminating) > 0:
@@ -176,7 +176,7 @@ func (c *cluster) advance() {
 }
 
 func (c *cluster) startGuest() {
-	vmi := c.original.Instances[c.index].DeepCopy()
+	vmi := c.original.VMIs[c.index].DeepCopy()
 	if !c.installed {
 		vmi.Status.Conditions = nil
 	}
@@ -202,7 +202,7 @@ func (c *cluster) setRunStrategy(strategy kubevirtv1.VirtualMachineRunStrategy) 
 func (c *cluster) boot(context.Context, vm.MemberKey) error {
 	require.True(c.t, isHalted(c.vm()))
 	require.False(c.t, c.exists(c.name(), &kubevirtv1.VirtualMachineInstance{}))
-	require.NotEqual(c.t, c.original.Machines[c.index].UID, c.vm().UID)
+	require.NotEqual(c.t, c.original.VMs[c.index].UID, c.vm().UID)
 	c.boots, c.installed = c.boots+1, true
 	c.setRunStrategy(kubevirtv1.RunStrategyAlways)
 	return c.wrote("boot", nil)

@@ -28,7 +28,7 @@ func (c *cluster) createPlatform() {
 	c.create(fixture.Network(namespace))
 }
 
-func (c *cluster) addSpareNode() { c.create(fixture.Host(3)) }
+func (c *cluster) addSpareNode() { c.create(fixture.Node(3)) }
 
 func (c *cluster) remove(o client.Object) { require.NoError(c.t, c.Delete(c.t.Context(), o)) }
 
@@ -52,7 +52,7 @@ func (c *cluster) dryRunOutput(o Options) string {
 	return c.out.String()
 }
 
-func cordonOldNode(o *quorum.Objects) { o.Hosts["host-0"].Spec.Unschedulable = true }
+func cordonOldNode(o *quorum.Objects) { o.Nodes["host-0"].Spec.Unschedulable = true }
 
 func memoryRequest(size string) []corev1.Container {
 	return []corev1.Container{{Resources: corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(size)}}}}
@@ -141,7 +141,7 @@ func TestFailuresThatLetTheNewVMStartAreWarnings(t *testing.T) {
 	inCluster(t, func(o *quorum.Objects) {
 		o.Plane.Spec.Cluster = v1alpha1.Cluster{APIVIPs: []v1alpha1.IP{"192.0.2.1"}, MachineNetworks: []v1alpha1.CIDR{"198.51.100.0/24"}}
 		o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"own", "peers", "peers"}}
-		o.Hosts["host-1"].Spec.Unschedulable = true
+		o.Nodes["host-1"].Spec.Unschedulable = true
 	}, func(t *testing.T, c *cluster) {
 		c.create(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "own"}, Data: map[string][]byte{"userdata": []byte("#cloud-config")}})
 		out := c.dryRunOutput(c.options())
@@ -236,7 +236,7 @@ func (c *cluster) createISO(holders []int) {
 	}
 	volume := &cdiv1.DataVolume{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "iso"}}
 	for _, i := range holders {
-		volume.OwnerReferences = append(volume.OwnerReferences, metav1.OwnerReference{UID: c.original.Machines[i].UID})
+		volume.OwnerReferences = append(volume.OwnerReferences, metav1.OwnerReference{UID: c.original.VMs[i].UID})
 	}
 	c.create(volume)
 	claim := newClaim(volume.Name, nil)

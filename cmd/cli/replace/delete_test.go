@@ -40,7 +40,7 @@ func TestNeverDeletesTheNewVMToFreeAnOldClaim(t *testing.T) {
 	inCluster(t, nil, func(t *testing.T, c *cluster) {
 		c.refuse("delete *v1.PersistentVolumeClaim state-of-prod-0", "it is attached to VM: site/prod-0")
 		require.ErrorContains(t, c.run(c.options()), "attached to VM")
-		require.NotEqual(t, c.original.Machines[0].UID, c.vm().UID)
+		require.NotEqual(t, c.original.VMs[0].UID, c.vm().UID)
 		require.Len(t, c.deletions(), len(wantDeletions)-1)
 	})
 }

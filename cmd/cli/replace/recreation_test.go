@@ -48,7 +48,7 @@ func bootsFrom(name string) func(*quorum.Objects) {
 	return func(o *quorum.Objects) {
 		template := `{"spec": {"volumes": [{"name": "root", "dataVolume": {"name": "` + name + `"}}]}}`
 		o.Plane.Spec.Members = []v1alpha1.Member{{Name: replaced, Template: &runtime.RawExtension{Raw: []byte(template)}}}
-		o.Machines[0].Spec.Template.Spec.Volumes[0].DataVolume.Name = "own"
+		o.VMs[0].Spec.Template.Spec.Volumes[0].DataVolume.Name = "own"
 	}
 }
 
@@ -176,7 +176,7 @@ func TestUnreadableUserDataIsJudgedByTheControllersStatus(t *testing.T) {
 			o.Plane.Spec.UserData = &v1alpha1.UserData{SecretNames: []string{"data"}}
 			o.Plane.Status.Members[0].UserDataProblem = problem
 			source := kubevirtv1.VolumeSource{CloudInitNoCloud: &kubevirtv1.CloudInitNoCloudSource{UserDataSecretRef: &corev1.LocalObjectReference{Name: "data"}}}
-			spec := &o.Machines[0].Spec.Template.Spec
+			spec := &o.VMs[0].Spec.Template.Spec
 			spec.Volumes = append(spec.Volumes, kubevirtv1.Volume{Name: vmpolicy.UserDataDisk, VolumeSource: source})
 		}
 		inCluster(t, withUserData, func(t *testing.T, c *cluster) {

@@ -41,7 +41,7 @@ func (c *cluster) requireReplacedOnce() {
 	require.Equal(c.t, wantDeletions, c.deletions(), c.out.String())
 	require.Equal(c.t, 1, c.boots)
 	require.NotContains(c.t, c.plane().Annotations, markers.Replacing)
-	require.Equal(c.t, identity(&c.original.Machines[0]), identity(c.vm()))
+	require.Equal(c.t, identity(&c.original.VMs[0]), identity(c.vm()))
 }
 
 func TestResumesAfterEveryWriteAndNeverWipesTheNewDisks(t *testing.T) {
@@ -96,7 +96,7 @@ func TestRetriesAWriteWhoseResponseWasLost(t *testing.T) {
 }
 
 func TestAgainReplacesAReplacement(t *testing.T) {
-	inCluster(t, func(o *quorum.Objects) { o.Machines[0].Annotations[markers.Replaced] = "2025-01-01T00:00:00Z" }, func(t *testing.T, c *cluster) {
+	inCluster(t, func(o *quorum.Objects) { o.VMs[0].Annotations[markers.Replaced] = "2025-01-01T00:00:00Z" }, func(t *testing.T, c *cluster) {
 		o := c.options()
 		o.Again = true
 		require.NoError(t, c.run(o))
@@ -106,10 +106,10 @@ func TestAgainReplacesAReplacement(t *testing.T) {
 
 func withTarget(o *quorum.Objects, verdictOfMember string) {
 	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "target", Interval: "10s"}
-	for i := range o.Machines {
-		o.Machines[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q}`, o.Instances[i].UID)
+	for i := range o.VMs {
+		o.VMs[i].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q}`, o.VMIs[i].UID)
 	}
-	o.Machines[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q%s}`, o.Instances[0].UID, verdictOfMember)
+	o.VMs[0].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q%s}`, o.VMIs[0].UID, verdictOfMember)
 }
 
 func TestLastLineSaysThatEtcdIsNotVerified(t *testing.T) {
@@ -131,29 +131,29 @@ func TestRefusesWithoutWriting(t *testing.T) {
 	}{
 		"unknown member": {nil, func(o *Options) { o.Members = []string{"prod"} }, `has a member "prod"`},
 		"renamed member": {func(o *quorum.Objects) { o.Plane.Spec.Members = []v1alpha1.Member{{Name: "master-a"}} }, nil, `has a member "prod-0"`},
-		"foreign VM":     {func(o *quorum.Objects) { o.Machines[0].OwnerReferences = nil }, nil, "does not belong to prod"},
-		"only member":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.Machines = 1, o.Machines[:1] }, nil, "the only member"},
+		"foreign VM":     {func(o *quorum.Objects) { o.VMs[0].OwnerReferences = nil }, nil, "does not belong to prod"},
+		"only member":    {func(o *quorum.Objects) { o.Plane.Spec.Replicas, o.VMs = 1, o.VMs[:1] }, nil, "the only member"},
 		"paused":         {func(o *quorum.Objects) { o.Plane.Spec.Paused = true }, nil, "spec.paused"},
 		"invalid template": {
 			func(o *quorum.Objects) { o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": 1}`)} }, nil, "cannot create the new VM",
 		},
-		"other member down": {func(o *quorum.Objects) { o.Instances[1].Status.Conditions = nil }, unconfirmed, "but member prod-1 of prod is"},
+		"other member down": {func(o *quorum.Objects) { o.VMIs[1].Status.Conditions = nil }, unconfirmed, "but member prod-1 of prod is"},
 		"still in etcd":     {nil, unconfirmed, "etcdctl member remove"},
 		"verdict on an older spec": {
 			func(o *quorum.Objects) { withTarget(o, `, "left": 1`); o.Plane.Generation = 2 }, unconfirmed, "etcdctl member remove",
 		},
 		"target sees it in etcd": {func(o *quorum.Objects) { withTarget(o, "") }, nil, "contradicts --left-etcd"},
 		"only its agent has stopped": {
-			func(o *quorum.Objects) { withTarget(o, ""); o.Instances[0].Status.Conditions = nil }, nil, "contradicts --left-etcd",
+			func(o *quorum.Objects) { withTarget(o, ""); o.VMIs[0].Status.Conditions = nil }, nil, "contradicts --left-etcd",
 		},
 		"dead node": {
-			func(o *quorum.Objects) { o.Hosts["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
+			func(o *quorum.Objects) { o.Nodes["host-0"].Status.Conditions = nil }, nil, "powered off, then run: kubectl taint node host-0 node.kubernetes.io/out-of-service",
 		},
 		"removed storage class": {
 			func(o *quorum.Objects) { o.Plane.Spec.DataDisks[0].StorageClassName = "gone" }, nil, "Disk etcd: storage class gone not found",
 		},
 		"shared disk": {
-			func(o *quorum.Objects) { attach(&o.Machines[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
+			func(o *quorum.Objects) { attach(&o.VMs[1], claimVolume("rescue", "prod-0-etcd")) }, nil, "VM prod-1 also uses DataVolume prod-0-etcd",
 		},
 		"other replacement": {replacing(`{"v": 1, "member": "prod-1", "vm": "x"}`), nil, `member "prod-1" is being replaced`},
 		"newer record":      {replacing(`{"v": 3, "member": "prod-0", "vm": "x"}`), nil, "newer version"},
@@ -189,7 +189,7 @@ func TestDeletesNothingOnceAnotherMemberFails(t *testing.T) {
 		inCluster(t, nil, func(t *testing.T, c *cluster) {
 			c.afterWrite = func() error {
 				if len(c.writes) == n {
-					require.NoError(t, c.Delete(t.Context(), &c.original.Instances[2]))
+					require.NoError(t, c.Delete(t.Context(), &c.original.VMIs[2]))
 				}
 				return nil
 			}
@@ -217,9 +217,9 @@ func TestDeletesOnlyTheMembersOwnDisks(t *testing.T) {
 			"volumes": [{"name": "tools", "persistentVolumeClaim": {"claimName": "tools"}}]}}`)}
 		workload := claimVolume("workload", "workload")
 		workload.PersistentVolumeClaim.Hotpluggable = true
-		spec := &o.Machines[0].Spec.Template.Spec
+		spec := &o.VMs[0].Spec.Template.Spec
 		spec.Volumes = []kubevirtv1.Volume{claimVolume("root", "restored"), claimVolume(markers.CdDisk, "image")}
-		attach(&o.Machines[0], claimVolume("tools", "tools"), workload)
+		attach(&o.VMs[0], claimVolume("tools", "tools"), workload)
 		spec.Domain.Devices.Interfaces[0].MacAddress = "02:00:00:00:00:99"
 	}, func(t *testing.T, c *cluster) {
 		for _, name := range []string{"restored", "tools", "image", "workload", "persistent-state-for-prod-0"} {
@@ -234,10 +234,10 @@ func TestDeletesOnlyTheMembersOwnDisks(t *testing.T) {
 
 func TestANodeOutOfServiceIsNoObstacle(t *testing.T) {
 	inCluster(t, func(o *quorum.Objects) {
-		o.Hosts["host-0"].Status.Conditions, o.Hosts["host-0"].Spec.Taints = nil, []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
+		o.Nodes["host-0"].Status.Conditions, o.Nodes["host-0"].Spec.Taints = nil, []corev1.Taint{{Key: corev1.TaintNodeOutOfService}}
 	}, func(t *testing.T, c *cluster) {
 		c.addSpareNode()
-		c.original.Instances[0].Status.NodeName = "host-1"
+		c.original.VMIs[0].Status.NodeName = "host-1"
 		require.NoError(t, c.run(c.options()))
 		c.requireReplacedOnce()
 	})

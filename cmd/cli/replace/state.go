@@ -45,7 +45,7 @@ func (r *replacement) read(ctx context.Context) (s *state, err error) {
 	if s.Plane == nil || s.Plane.DeletionTimestamp != nil || !quorum.Declared(s.Plane, r.Member.Name) {
 		return nil, fmt.Errorf("%s is being deleted or no longer has this member", r.plane)
 	}
-	if err := r.rereadVM(ctx, s.Machines); err != nil {
+	if err := r.rereadVM(ctx, s.VMs); err != nil {
 		return nil, err
 	}
 	s.group = quorum.Observe(s.Objects, r.Now())
@@ -172,8 +172,8 @@ func (s *state) checkPossible() error {
 // out of service or deleted.
 func (s *state) deadNode() string {
 	for i := range s.Launchers {
-		owner, node := metav1.GetControllerOf(&s.Launchers[i]), s.Hosts[s.Launchers[i].Spec.NodeName]
-		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Hosts.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) && !s.Hosts.OutOfService(node.Name) {
+		owner, node := metav1.GetControllerOf(&s.Launchers[i]), s.Nodes[s.Launchers[i].Spec.NodeName]
+		if owner != nil && owner.Name == s.member.Name && node != nil && !s.Nodes.Ready(node.Name) && !quorum.Finished(&s.Launchers[i]) && !s.Nodes.OutOfService(node.Name) {
 			return node.Name
 		}
 	}

@@ -58,8 +58,8 @@ func (c *targetCluster) group() *quorum.Group {
 }
 
 func wereReplacedBefore(o *quorum.Objects) {
-	for i := range o.Machines {
-		o.Machines[i].Annotations[markers.Replaced] = "2025-01-01T00:00:00Z"
+	for i := range o.VMs {
+		o.VMs[i].Annotations[markers.Replaced] = "2025-01-01T00:00:00Z"
 	}
 }
 
@@ -269,7 +269,7 @@ func TestChecksTheTokenBeforeEachMember(t *testing.T) {
 func TestRefusesWithoutWritingToEitherClusterAndTheDryRunSaysTheSame(t *testing.T) {
 	withBootIDs := func(o *quorum.Objects) {
 		withTarget(o, "")
-		o.Machines[1].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q, "bootID": "other"}`, o.Instances[1].UID)
+		o.VMs[1].Annotations[markers.TargetHealth] = fmt.Sprintf(`{"v": 1, "instance": %q, "bootID": "other"}`, o.VMIs[1].UID)
 	}
 	for name, tc := range map[string]struct {
 		objects func(*quorum.Objects)
@@ -303,14 +303,14 @@ func TestRefusesWithoutWritingToEitherClusterAndTheDryRunSaysTheSame(t *testing.
 			c.etcd = append(c.etcd, &etcdMember{ID: 0xabc, Name: "prod-0", ClientURLs: clientURLs("server-9")})
 		}, "belongs to no member"},
 		"another guest fails its checks": {
-			func(o *quorum.Objects) { o.Instances[1].Status.Conditions = nil }, func(*targetCluster, *Options) {}, "2 other members must be healthy",
+			func(o *quorum.Objects) { o.VMIs[1].Status.Conditions = nil }, func(*targetCluster, *Options) {}, "2 other members must be healthy",
 		},
 		"the server is the member": {nil, func(_ *targetCluster, o *Options) { o.Target.Host = addressOf("prod-0") }, "is this member"},
 		"the server is a later member": {nil, func(_ *targetCluster, o *Options) {
 			o.Members, o.Target.Host = []string{"prod-0", "prod-1"}, addressOf("prod-1")
 		}, "cannot replace prod-1: the server in --target-kubeconfig"},
 		"an expired token": {withUserData, func(c *targetCluster, _ *Options) { c.addToken(-time.Minute) }, "kubeadm token create"},
-		"a later member was replaced before": {func(o *quorum.Objects) { o.Machines[1].Annotations[markers.Replaced] = "2025" }, func(_ *targetCluster, o *Options) {
+		"a later member was replaced before": {func(o *quorum.Objects) { o.VMs[1].Annotations[markers.Replaced] = "2025" }, func(_ *targetCluster, o *Options) {
 			o.Members = []string{"prod-0", "prod-1"}
 		}, "already replaced"},
 		"a replacement that began with --left-etcd": {

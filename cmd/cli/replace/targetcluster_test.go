@@ -57,7 +57,7 @@ type targetCluster struct {
 
 func inTargetCluster(t *testing.T, edit func(*quorum.Objects), test func(*testing.T, *targetCluster)) {
 	withoutDataDisk := func(o *quorum.Objects) { // only prod-0 has it attached
-		spec := &o.Machines[0].Spec.Template.Spec
+		spec := &o.VMs[0].Spec.Template.Spec
 		o.Plane.Spec.DataDisks = nil
 		spec.Volumes, spec.Domain.Devices.Disks = spec.Volumes[:len(spec.Volumes)-1], spec.Domain.Devices.Disks[:len(spec.Domain.Devices.Disks)-1]
 		if edit != nil {
@@ -68,8 +68,8 @@ func inTargetCluster(t *testing.T, edit func(*quorum.Objects), test func(*testin
 		secretType := func(o client.Object) []string { return []string{string(o.(*corev1.Secret).Type)} }
 		api := fake.NewClientBuilder().WithIndex(&corev1.Secret{}, "type", secretType).Build()
 		c := &targetCluster{cluster: hosts, api: api, joinSteps: 3, beforeWrite: func() error { return nil }}
-		for i := range hosts.original.Machines {
-			machine := &hosts.original.Machines[i]
+		for i := range hosts.original.VMs {
+			machine := &hosts.original.VMs[i]
 			// The IDs need all 64 bits, as etcd's do.
 			c.etcd = append(c.etcd, &etcdMember{ID: 0xfedcba9876543210 + uint64(i), Name: machine.Name, ClientURLs: clientURLs(machine.Name), vm: machine.UID})
 			c.addNode(machine)
@@ -130,7 +130,7 @@ func (c *targetCluster) answer() {
 
 func (c *targetCluster) join() {
 	machine := c.vm()
-	if machine.UID == c.original.Machines[c.index].UID || !c.isRunning(machine.UID) {
+	if machine.UID == c.original.VMs[c.index].UID || !c.isRunning(machine.UID) {
 		return
 	}
 	switch i := slices.IndexFunc(c.etcd, func(e *etcdMember) bool { return e.vm == machine.UID }); {

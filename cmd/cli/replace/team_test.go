@@ -37,7 +37,7 @@ func connectedWith(recorded v1alpha1.MemberPhase) func(*quorum.Objects) {
 		withTarget(o, `, "problem": "its node is not ready"`)
 		for i := range o.Plane.Status.Members {
 			o.Plane.Status.Members[i].Phase = v1alpha1.MemberHealthy
-			o.Plane.Status.Members[i].Instance = o.Instances[i].UID
+			o.Plane.Status.Members[i].Instance = o.VMIs[i].UID
 		}
 		o.Plane.Status.Members[1].Phase = recorded
 	}

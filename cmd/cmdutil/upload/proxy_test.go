@@ -119,7 +119,7 @@ func TestNamedProxyIsCheckedAndHasNoFallback(t *testing.T) {
 
 func TestMissingPermissionsAreNamedBeforeTheUpload(t *testing.T) {
 	f := newFixture(t)
-	f.cluster.SetUsers(sim.User{Name: "viewer", Token: "viewer", Rights: []sim.Permission{
+	f.cluster.SetUsers(sim.User{Name: "viewer", Token: "viewer", Permissions: []sim.Permission{
 		{Groups: []string{"cdi.kubevirt.io", "authorization.k8s.io"}, Resources: []string{"*"}, Verbs: []string{"*"}},
 	}})
 	_, err := NewClient(t.Context(), f.cluster.RESTConfigFor("viewer"), namespace, Options{})

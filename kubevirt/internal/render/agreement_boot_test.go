@@ -38,8 +38,8 @@ func TestAllAgreeWhatTheNextStartCanBoot(t *testing.T) {
 				t.Run(strings.Join(names, " "), func(t *testing.T) {
 					want := slices.DeleteFunc([]string{devices[first], devices[second], devices[third]}, func(d string) bool { return d == "" })
 					o := fixture.ControlPlane("cp1")
-					setDevices(&o.Machines[0].Spec.Template.Spec, fmt.Sprintf("%s:3 %s:1 %s:2", third, first, second))
-					s := renderSystem(asServerSees(t, &o.Machines[0], &o.Instances[0]), nil)
+					setDevices(&o.VMs[0].Spec.Template.Spec, fmt.Sprintf("%s:3 %s:1 %s:2", third, first, second))
+					s := renderSystem(asServerSees(t, &o.VMs[0], &o.VMIs[0]), nil)
 					require.Equal(t, want, s.KubeVirt.Report.NextBoot)
 					require.Equal(t, want[0], s.KubeVirt.Report.BootsAfterImage)
 					missesDisk := want[0] != "disk root"
@@ -85,15 +85,15 @@ func TestStartingAnArmedInstallerRisksTheData(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := fixture.ControlPlane("cp1")
-			vm := &o.Machines[0]
+			vm := &o.VMs[0]
 			setDevices(&vm.Spec.Template.Spec, tc.devices)
-			vm.Annotations[markers.Boot] = fmt.Sprintf(`{"v":1,"instance":%q,%s}`, o.Instances[0].UID, tc.boot)
+			vm.Annotations[markers.Boot] = fmt.Sprintf(`{"v":1,"instance":%q,%s}`, o.VMIs[0].UID, tc.boot)
 			system := func(vmi *kubevirtv1.VirtualMachineInstance) *redfish.System {
 				return renderSystem(modeltest.WithCD(asServerSees(t, vm, vmi), modeltest.Medium(tc.medium)), nil)
 			}
-			require.True(t, overwritesData(system(&o.Instances[0]), risk.Insert), "the VMI has an empty tray in its boot order")
-			setDevices(&o.Instances[0].Spec, "root:1")
-			running := system(&o.Instances[0])
+			require.True(t, overwritesData(system(&o.VMIs[0]), risk.Insert), "the VMI has an empty tray in its boot order")
+			setDevices(&o.VMIs[0].Spec, "root:1")
+			running := system(&o.VMIs[0])
 			require.Equal(t, tc.next, running.KubeVirt.Report.NextBoot)
 			require.Equal(t, tc.start, overwritesData(running, risk.Restart))
 			require.Equal(t, tc.insert, overwritesData(running, risk.Insert))
@@ -134,7 +134,7 @@ func TestAllAgreeWhetherAGuestHasBootedItsDisk(t *testing.T) {
 				t.Run(fmt.Sprint(devices, " ", log, " ", policy), func(t *testing.T) {
 					o := fixture.ControlPlane("cp1")
 					o.Plane.Status.Members = nil
-					vm, vmi := &o.Machines[0], &o.Instances[0]
+					vm, vmi := &o.VMs[0], &o.VMIs[0]
 					setDevices(&vmi.Spec, devices[0])
 					setDevices(&vm.Spec.Template.Spec, devices[1])
 					vmi.Spec.Domain.RebootPolicy = &policy
@@ -170,8 +170,8 @@ func TestMemberIsInstalledOnlyOnceItsInstallerHasFinished(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			o := fixture.ControlPlane("cp1")
 			o.Plane.Status.Members = nil
-			vm := &o.Machines[0]
-			setDevices(&o.Instances[0].Spec, "root:1 image:2")
+			vm := &o.VMs[0]
+			setDevices(&o.VMIs[0].Spec, "root:1 image:2")
 			setDevices(&vm.Spec.Template.Spec, tc.template)
 			vm.Annotations[markers.MediaCd] = `{"v":1,"id":"task",` + tc.medium + `}`
 			if tc.restarted {

@@ -24,10 +24,10 @@ func TestOnlyUnexplainedOutagesCountAsFailed(t *testing.T) {
 		g := groupOf(row)
 		for i, word := range strings.Fields(row) {
 			if g.Members[i].Unschedulable = strings.HasPrefix(word, "+Pending"); word == "+Stopping" {
-				g.Members[i].Host = "a"
+				g.Members[i].Node = "a"
 			}
 		}
-		require.Equal(t, want.normally, quorum.Hosts{"a": {}}.Failed(g), row)
-		require.Equal(t, want.duringDrain, quorum.Hosts{"a": {Spec: corev1.NodeSpec{Unschedulable: true}}}.Failed(g), row)
+		require.Equal(t, want.normally, quorum.Nodes{"a": {}}.Failed(g), row)
+		require.Equal(t, want.duringDrain, quorum.Nodes{"a": {Spec: corev1.NodeSpec{Unschedulable: true}}}.Failed(g), row)
 	}
 }

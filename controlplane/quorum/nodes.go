@@ -9,38 +9,38 @@ import (
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 )
 
-// Hosts holds the hosting cluster's nodes by name. They are read-only.
-type Hosts map[string]*corev1.Node
+// Nodes holds the hosting cluster's nodes by name. They are read-only.
+type Nodes map[string]*corev1.Node
 
 // Ready reports whether the node exists and is Ready.
-func (h Hosts) Ready(name string) bool {
-	return h[name] != nil && slices.ContainsFunc(h[name].Status.Conditions, func(c corev1.NodeCondition) bool {
+func (nodes Nodes) Ready(name string) bool {
+	return nodes[name] != nil && slices.ContainsFunc(nodes[name].Status.Conditions, func(c corev1.NodeCondition) bool {
 		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
 	})
 }
 
 // OutOfService reports whether the node has the taint that lets Kubernetes delete its pods.
-func (h Hosts) OutOfService(name string) bool {
-	return h[name] != nil && slices.ContainsFunc(h[name].Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })
+func (nodes Nodes) OutOfService(name string) bool {
+	return nodes[name] != nil && slices.ContainsFunc(nodes[name].Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })
 }
 
 // FreeMembers says how to let the members of a dead node start elsewhere.
-func (h Hosts) FreeMembers(host string) string {
-	if h.OutOfService(host) {
+func (nodes Nodes) FreeMembers(host string) string {
+	if nodes.OutOfService(host) {
 		return "it is marked out of service, so its members start elsewhere if they can"
 	}
 	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
 }
 
 // Cordoned reports whether the node exists and is unschedulable. KubeVirt's drain taint counts as a cordon.
-func (h Hosts) Cordoned(name string) bool {
-	return IsUnschedulable(h[name]) || IsEvacuating(h[name])
+func (nodes Nodes) Cordoned(name string) bool {
+	return IsUnschedulable(nodes[name]) || IsEvacuating(nodes[name])
 }
 
 // Spare reports whether labels and taints let m run on a node that has no member of g.
-func (h Hosts) Spare(g *Group, m *Member) bool {
-	for name, node := range h {
-		isInService := h.Ready(name) && !h.Cordoned(name)
+func (nodes Nodes) Spare(g *Group, m *Member) bool {
+	for name, node := range nodes {
+		isInService := nodes.Ready(name) && !nodes.Cordoned(name)
 		if isInService && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
 			return true
 		}
@@ -50,12 +50,12 @@ func (h Hosts) Spare(g *Group, m *Member) bool {
 
 // Failed counts the members of g that are down for no ordinary reason, such as an installation, a start, a drain or the
 // shutdown of all. Drains take one member at a time, so they explain only one. A member in an unknown state is not counted.
-func (h Hosts) Failed(g *Group) int {
+func (nodes Nodes) Failed(g *Group) int {
 	if g.isStopped() || g.State() == Starting {
 		return 0
 	}
 	failed := g.Count((*Member).isDown)
-	if g.Count(func(m *Member) bool { return m.isDown() && h.Drained(g, m) }) > 0 {
+	if g.Count(func(m *Member) bool { return m.isDown() && nodes.Drained(g, m) }) > 0 {
 		failed--
 	}
 	return failed
@@ -74,7 +74,7 @@ func canSchedule(node *corev1.Node, pod *corev1.Pod) bool {
 // On returns the members that are starting, running or stopping on the node.
 func (g *Group) On(host string) (members []*Member) {
 	for _, m := range g.Members {
-		if host != "" && m.Host == host {
+		if host != "" && m.Node == host {
 			members = append(members, m)
 		}
 	}
