@@ -16,8 +16,7 @@
 //   - resource_hardware.go: a system's Processor, Memory and EthernetInterface
 //   - resource_metadata.go: $metadata, the OData service document and JsonSchemaFile
 //
-// It may import the standard library, auth, auth/tlscert, redfish/oem, schemas, redfish/audit, internal/bootimage,
-// internal/text, and the router, cache, UUID, JSON and metrics libraries, but no Kubernetes or KubeVirt package.
+// It may import auth, schemas and its own packages audit, oem and risk, but no Kubernetes or KubeVirt package.
 //
 // Read first: [Backend], [System], [Service].
 package redfish

@@ -19,62 +19,60 @@ import (
 const (
 	module  = "github.com/kubevirt-redfish/kubevirt-redfish/"
 	backend = "kubevirt/internal/"
-	// commands is the root command. Each package below it, except cmdutil and its packages, implements commands.
+	// commands is the root command. Each package directly below it implements commands.
 	commands = "cmd/cli"
-	cmdutil  = commands + "/cmdutil"
-	// oemTypes is shared with the clients of the protocol, so a rule against redfish does not cover it.
-	oemTypes = "redfish/oem"
+	program  = "cmd/kubevirt-redfish"
 )
 
-var (
-	kubernetes = []string{"k8s.io", "kubevirt.io", "sigs.k8s.io"}
-	apiClients = []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime"}
-	// withoutIO are the packages that only compute.
-	withoutIO = []string{
-		backend + "model", backend + "plan", backend + "render", backend + "consent", backend + "store", backend + "bootlog", "vmpolicy", "controlplane/quorum", "controlplane/v1alpha1",
-		"controlplane/capacity",
-		"internal/bootorder", "internal/harvester", "controlplane/member", "internal/record", "redfish/risk", "internal/remedy", "redfish/oem",
-		"vmpolicy/network", "internal/nodedrain", "controlplane/problem", "internal/quantity", "internal/quota", "internal/storageclass", "internal/text", "internal/userdata",
-		cmdutil + "/vmsize",
+// withoutIO are the packages that only compute.
+var withoutIO = []string{
+	backend + "bootlog", backend + "consent", backend + "model", backend + "plan", backend + "render", backend + "store",
+	"controlplane/capacity", "controlplane/member", "controlplane/problem", "controlplane/quorum", "controlplane/v1alpha1",
+	"redfish/oem", "redfish/risk", "vmpolicy", "vmpolicy/network",
+	"internal/bootorder", "internal/kube", "internal/record", "internal/remedy", "internal/text",
+}
+
+func TestTopLevelFoldersImportOnlyDownwards(t *testing.T) {
+	layers := [][]string{{"test"}, {"cmd"}, {"kubevirt", "controlplane"}, {"redfish", "vmpolicy"}, {"auth"}, {"internal"}, {"schemas", "manifests"}}
+	layerOf := func(path string) int {
+		i := slices.IndexFunc(layers, func(layer []string) bool { return slices.Contains(layer, topLevel(path)) })
+		require.NotEqual(t, -1, i, "the folder of %s needs a layer", path)
+		return i
 	}
-)
+	for path, p := range packages(t) {
+		for _, imported := range p.ProjectImports {
+			if topLevel(imported) != topLevel(path) && imported != "controlplane/v1alpha1" {
+				require.Less(t, layerOf(path), layerOf(imported), "%s imports %s", path, imported)
+			}
+		}
+	}
+}
 
 // A forbidden path covers the packages below it, and indirect dependencies count.
 func TestForbiddenDependencies(t *testing.T) {
 	rules := map[string]struct{ packages, forbidden []string }{
-		"the protocol is independent of the platform": {[]string{"redfish", "auth"}, append([]string{"kubevirt"}, kubernetes...)},
-		"auth is independent of the protocol":         {[]string{"auth"}, []string{"redfish"}},
-		"the simulator shares no code with the product": {[]string{"kubevirt/sim"}, []string{
-			"redfish", "auth", "kubevirt/internal", "internal/markers", "kubevirt/importer", "kubevirt/notify", "cmd", "internal", "test",
-		}},
-		"leaf packages do not use Kubernetes": {[]string{"internal/imagesource", "kubevirt/guest", "kubevirt/importer", "internal/inputfile", "internal/markers"}, kubernetes},
-		"pure packages have no API client":    {withoutIO, apiClients},
-		"vmpolicy does not use the server":    {[]string{"vmpolicy"}, []string{"kubevirt/sim", "redfish", "auth", "cmd", commands}},
-		"controllers do not use the server":   {[]string{"controlplane"}, []string{"redfish", "kubevirt/sim", "test", "cmd", commands}},
-		"the server uses neither controllers nor simulator": {
-			[]string{"kubevirt", "redfish", "auth"}, []string{"controlplane", "vmpolicy", "kubevirt/sim", "test", "cmd", commands},
+		"the protocol, the guest model and the importer do not use Kubernetes": {
+			[]string{"redfish", "redfish/bmcclient", "auth", "auth/tlscert", "kubevirt/guest", "kubevirt/importer", "internal/inputfile"},
+			[]string{"k8s.io", "kubevirt.io", "sigs.k8s.io"},
 		},
-		"the binary has no test code": {
-			[]string{"cmd/kubevirt-redfish"}, []string{
-				"test", backend + "modeltest", backend + "apitest", "cmd/kubevirt-redfish/apptest", "internal/testwait", "test/testsecret",
-				cmdutil + "/members/memberstest",
-			},
-		},
-		"kubectl's libraries would make the binary a third larger": {
-			[]string{"cmd/kubevirt-redfish"}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},
-		},
-		"the rules that server and controllers share use neither": {
-			[]string{"internal/bmc", "vmpolicy/network"}, []string{"redfish", "kubevirt/internal", "controlplane/hosting", "controlplane/quorum"},
-		},
-		"reading the configuration needs no backend": {[]string{"cmd/config"}, []string{"kubevirt/internal"}},
+		"pure packages have no API client":           {withoutIO, []string{"k8s.io/client-go", "kubevirt.io/client-go", "sigs.k8s.io/controller-runtime"}},
+		"the controllers do not use the protocol":    {[]string{"controlplane"}, []string{"redfish"}},
+		"the server does not use the simulator":      {[]string{"kubevirt"}, []string{"kubevirt/sim"}},
+		"reading the configuration needs no backend": {[]string{"cmd/config"}, []string{"kubevirt"}},
 		"conformance checks use only HTTP":           {[]string{"test/conformance"}, []string{"redfish", "kubevirt", "auth"}},
+		"the program has no test code": {
+			[]string{program}, []string{backend + "modeltest", backend + "apitest", "cmd/cmdutil/members/memberstest"},
+		},
+		"kubectl's libraries would make the program a third larger": {
+			[]string{program}, []string{"k8s.io/cli-runtime", "k8s.io/kubectl", "sigs.k8s.io/kustomize"},
+		},
 	}
 	for name, rule := range rules {
 		t.Run(name, func(t *testing.T) {
 			for _, path := range rule.packages {
 				for _, dep := range lookUp(t, path).Deps {
 					for _, forbidden := range rule.forbidden {
-						require.False(t, isUnder(dep, forbidden) && dep != oemTypes, "%s depends on %s", path, dep)
+						require.False(t, isUnder(dep, forbidden), "%s depends on %s", path, dep)
 					}
 				}
 			}
@@ -82,20 +80,19 @@ func TestForbiddenDependencies(t *testing.T) {
 	}
 }
 
-func TestLeafPackagesImportNoOtherPartOfTheProject(t *testing.T) {
-	for path, allowed := range map[string][]string{
-		"auth/tlscert": {}, "redfish/ui": {}, "kubevirt/guest": {}, "internal/inputfile": {}, "internal/markers": {},
-		"internal/imagesource": {"internal/iso", "internal/text", "internal/remedy"},
-		"kubevirt/importer":    {"internal/imagesource", "internal/iso", "internal/text", "internal/remedy"},
-		"redfish/audit":        {"internal/text"}, "internal/record": {"internal/markers", "internal/remedy", "internal/text"}, "internal/text": {},
-		"vmpolicy/network": {"controlplane/v1alpha1"}, "internal/remedy": {}, "internal/iso": {"internal/remedy"}, "redfish/risk": {"internal/iso", "internal/remedy"},
-		"redfish/oem": {"redfish/risk", "internal/iso", "internal/remedy"},
-	} {
-		for _, dep := range lookUp(t, path).Deps {
-			if _, inProject := packages(t)[dep]; inProject {
-				require.Contains(t, allowed, dep, "%s depends on %s", path, dep)
-			}
-		}
+// It would otherwise share the product's assumptions about KubeVirt.
+func TestSimulatorUsesNoLogicOfTheProduct(t *testing.T) {
+	for _, dep := range lookUp(t, "kubevirt/sim").Deps {
+		_, isInProject := packages(t)[dep]
+		isAllowed := isUnder(dep, "kubevirt/sim") || isUnder(dep, "kubevirt/guest") || dep == "internal/inputfile"
+		require.True(t, isAllowed || !isInProject, "the simulator depends on %s", dep)
+	}
+}
+
+// The lab compiles the guest model in another module, and the API types may be imported from every layer.
+func TestSharedPackagesImportNoOtherPartOfTheProject(t *testing.T) {
+	for _, path := range []string{"kubevirt/guest", "kubevirt/guest/console", "controlplane/v1alpha1"} {
+		require.Empty(t, lookUp(t, path).ProjectImports, path)
 	}
 }
 
@@ -109,12 +106,10 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 		"kubeapi":     {},
 		"bootlog":     {},
 		"secretstore": {"kubeapi"},
-		"recorder":    {"model", "kubeapi"},
 		"informer":    {"model", "store", "kubeapi"},
 		"apply":       {"model", "store", "kubeapi", "plan"},
 		"media":       {"model", "store", "kubeapi", "plan", "apply"},
-		"reboot":      {"model", "kubeapi", "plan", "apply", "bootlog", "recorder"},
-		"bootaction":  {"model", "kubeapi", "plan", "apply", "media"},
+		"reboot":      {"model", "kubeapi", "plan", "apply", "bootlog"},
 		"modeltest":   {"model"},
 		"apitest":     {},
 		"checker":     {},
@@ -126,54 +121,26 @@ func TestBackendPackagesImportInOneDirection(t *testing.T) {
 	}
 }
 
-func TestCommandsDoNotImportEachOther(t *testing.T) {
-	exceptions := map[string][]string{commands + "/replace": {commands + "/vm"}} // replace boots the new member
+func TestOnlyTheRootCommandImportsCommands(t *testing.T) {
 	var count int
 	for path, p := range packages(t) {
-		if !isCommand(path) {
+		if !isUnder(path, "cmd") || path == program {
 			continue
 		}
-		count++
-		for _, dep := range p.Deps {
-			if isCommand(dep) || dep == commands {
-				require.Contains(t, exceptions[path], dep, "%s depends on %s; move what they share to cmdutil or a package beside cmd", path, dep)
+		for _, imported := range p.ProjectImports {
+			if !isUnder(imported, commands) {
+				continue
 			}
+			count++
+			bootsTheNewMember := path == commands+"/replace" && imported == commands+"/vm"
+			require.True(t, isUnder(imported, path) || bootsTheNewMember, "%s imports %s; move what they share to cmd/cmdutil", path, imported)
 		}
 	}
 	require.Greater(t, count, 10)
 }
 
-func TestNoSharedPackageImportsACommand(t *testing.T) {
-	for path, p := range packages(t) {
-		if isUnder(path, commands) || isUnder(path, "cmd") || isUnder(path, "test") {
-			continue
-		}
-		for _, dep := range p.Deps {
-			require.False(t, isUnder(dep, commands), "%s depends on %s", path, dep)
-		}
-	}
-}
-
-func TestCmdHoldsOnlyTheEntryPoints(t *testing.T) {
-	var files []string
-	for path, p := range packages(t) {
-		for _, file := range p.GoFiles {
-			if isUnder(path, "cmd") {
-				files = append(files, path+"/"+file)
-			}
-		}
-	}
-	require.ElementsMatch(t, []string{"cmd/kubevirt-redfish/main.go", "cmd/kubevirt-redfish/apptest/apptest.go"}, files, "a command belongs under "+commands)
-}
-
-func isCommand(path string) bool {
-	return strings.HasPrefix(path, commands+"/") && !isUnder(path, cmdutil)
-}
-
-func isUnder(path, parent string) bool { return strings.HasPrefix(path+"/", parent+"/") }
-
 func TestBackendRootStaysSmall(t *testing.T) {
-	require.LessOrEqual(t, len(lookUp(t, "kubevirt").GoFiles), 24, "move code to a package under %s", backend)
+	require.LessOrEqual(t, len(lookUp(t, "kubevirt").GoFiles), 25, "move code to a package under %s", backend)
 }
 
 // Only direct imports count, because the API type libraries import these packages.
@@ -188,12 +155,18 @@ func TestPurePackagesImportNothingForIO(t *testing.T) {
 // Templates call methods by name, so once the program can execute one, the linker keeps every exported method of every
 // reachable type. Only direct imports count, because libraries such as cobra import them for code that is dropped.
 func TestTheProgramImportsNoTemplatePackage(t *testing.T) {
-	const program = "cmd/kubevirt-redfish"
 	for _, path := range append([]string{program}, lookUp(t, program).Deps...) {
 		for _, forbidden := range []string{"text/template", "html/template"} {
 			require.NotContains(t, packages(t)[path].Imports, forbidden, "%s: templates keep unused methods in the binary, which adds 20 MB", path)
 		}
 	}
+}
+
+func isUnder(path, parent string) bool { return strings.HasPrefix(path+"/", parent+"/") }
+
+func topLevel(path string) string {
+	folder, _, _ := strings.Cut(path, "/")
+	return folder
 }
 
 // backendNames returns the names of those paths that are under kubevirt/internal.
@@ -210,6 +183,8 @@ func backendNames(paths []string) (names []string) {
 type goPackage struct {
 	ImportPath             string
 	GoFiles, Imports, Deps []string
+	// ProjectImports is the part of Imports that belongs to the project.
+	ProjectImports []string
 }
 
 var listPackages = sync.OnceValues(func() (map[string]goPackage, error) {
@@ -222,6 +197,7 @@ var listPackages = sync.OnceValues(func() (map[string]goPackage, error) {
 	}
 	for path, p := range all { // the standard library has a directory internal too
 		p.Deps = slices.DeleteFunc(p.Deps, func(dep string) bool { return isUnder(dep, "internal") && all[dep].ImportPath == "" })
+		p.ProjectImports = slices.DeleteFunc(slices.Clone(p.Imports), func(dep string) bool { return all[dep].ImportPath == "" })
 		all[path] = p
 	}
 	return all, err

@@ -1,5 +1,5 @@
-// Package media inserts and imports virtual media images: it executes the steps of [plan.NextMediaStep]. Of its
-// siblings, only bootaction imports it.
+// Package media inserts and imports virtual media images: it executes the steps of [plan.NextMediaStep]. It may
+// import apply and the packages below it.
 //
 // Read first: [Reconciler.Insert], [Reconciler.Execute], [Options].
 package media
