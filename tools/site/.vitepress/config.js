@@ -9,7 +9,7 @@ const repository = 'https://github.com/kubevirt-redfish/kubevirt-redfish';
 const fromRoot = (/** @type {string} */ path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 
 /** Takes the sections and links of the manual's table of contents. */
-function readSidebar() {
+function readContents() {
   const [, ...sections] = readFileSync(fromRoot('docs/README.md'), 'utf8').split('\n## ');
   return sections.map((section) => ({
     text: section.split('\n')[0],
@@ -17,6 +17,20 @@ function readSidebar() {
     items: [...section.matchAll(/\[(.+?)\]\((.+?)\)/g)].map(([, text, page]) => ({ text, link: `/${page}` })),
   }));
 }
+
+// Each of these sections has a tab and a sidebar of its own. The search leaves them out, because the help repeats what the
+// guides say, and a user who looks for a message does not want the page about its test.
+const separateTitles = ['Command help', 'Contribute'];
+const contents = readContents();
+const manual = contents.filter(({ text }) => !separateTitles.includes(text));
+const separate = separateTitles.map((title) => {
+  const section = contents.find(({ text }) => text === title);
+  if (!section) throw new Error(`docs/README.md has no section "${title}"`);
+  return section;
+});
+
+/** The sidebar of each separate page, by the page's path. */
+const separateSidebars = Object.fromEntries(separate.flatMap((section) => section.items.map(({ link }) => [link, [section]])));
 
 /** Sends links that leave docs/ to the repository. @param {string} href @param {string} page */
 function resolveLink(href, page) {
@@ -48,10 +62,20 @@ export default defineConfig({
   rewrites: { 'README.md': 'index.md' },
   markdown: { attrs: { disable: true }, anchor: { slugify: slug }, config: renderLikeGitHub },
   themeConfig: {
-    nav: [{ text: 'Source', link: repository }],
-    sidebar: readSidebar(),
-    // People paste error messages, so a result must have all the words.
-    search: { provider: 'local', options: { miniSearch: { searchOptions: { combineWith: 'AND', fuzzy: false } } } },
+    nav: [
+      { text: 'Manual', link: '/' },
+      ...separate.map(({ text, items }) => ({ text, link: items[0].link })),
+      { text: 'Source', link: repository },
+    ],
+    sidebar: { ...separateSidebars, '/': manual },
+    search: {
+      provider: 'local',
+      options: {
+        // People paste error messages, so a result must have all the words.
+        miniSearch: { searchOptions: { combineWith: 'AND', fuzzy: false } },
+        _render: (source, env, markdown) => (`/${env.relativePath}` in separateSidebars ? '' : markdown.render(source, env)),
+      },
+    },
     outline: [2, 3],
   },
   vite: {
