@@ -4,13 +4,15 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 // MachineRef identifies a VM. A recreated VM has a different UID.
 type MachineRef struct{ Namespace, Name, UID string }
 
 // ID returns "<namespace>.<name>", regardless of the ID convention.
-func (m MachineRef) ID() string { return m.Namespace + "." + m.Name }
+func (m MachineRef) ID() string { return bmc.SystemID(m.Namespace, m.Name) }
 
 func (m MachineRef) compare(other MachineRef) int {
 	return cmp.Or(cmp.Compare(m.Namespace, other.Namespace), cmp.Compare(m.Name, other.Name), cmp.Compare(m.UID, other.UID))

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 // Lockout policy, as AccountService reports it. It allows 600 different guesses an hour per user name and client
@@ -49,7 +51,7 @@ func (c *credentials) attemptKeys(s scope) []attemptKey {
 		return keys
 	}
 	keys = append(keys, c.attemptKey(c.machine))
-	if _, name, isID := strings.Cut(c.machine, "."); isID && isBareName(name) {
+	if _, name, isID := bmc.SplitSystemID(c.machine); isID && isBareName(name) {
 		keys = append(keys, c.attemptKey(anyNamespace+name))
 	}
 	return keys
@@ -59,7 +61,7 @@ func (c *credentials) attemptKeys(s scope) []attemptKey {
 // add up, whether or not the VM exists.
 func (c *credentials) allowedBy(count func(machine string) int) scope {
 	others := count(anyNamespace + c.machine)
-	if _, name, isID := strings.Cut(c.machine, "."); isID && isBareName(name) {
+	if _, name, isID := bmc.SplitSystemID(c.machine); isID && isBareName(name) {
 		others = count(name)
 	}
 	return scope{

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/audit"
 )
@@ -122,7 +123,7 @@ func (s *Service) namespaceIn(id SystemID) string {
 	if err != nil {
 		return ""
 	}
-	if vm := m.Describe().KubeVirt; string(id) == vm.Namespace+"."+vm.Name {
+	if vm := m.Describe().KubeVirt; string(id) == bmc.SystemID(vm.Namespace, vm.Name) {
 		return vm.Namespace
 	}
 	return ""

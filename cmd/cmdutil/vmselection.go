@@ -5,13 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 )
 
 // AddSelectorFlag adds -l, for [ParseVMs].
@@ -56,7 +56,7 @@ func (a VMArguments) Select(ctx context.Context, cmd *cobra.Command, c *Connecti
 func requireVMs(ctx context.Context, finder *bmcaccess.Finder, s bmcaccess.Selection, namespace string) ([]bmcaccess.Target, error) {
 	vms, err := finder.Require(ctx, s, namespace)
 	if bmcaccess.IsUnavailable(err) && len(s.Names) == 1 {
-		if idNamespace, name, _ := strings.Cut(s.Names[0], "."); idNamespace != "" && name != "" {
+		if idNamespace, name, _ := bmc.SplitSystemID(s.Names[0]); idNamespace != "" && name != "" {
 			return nil, fmt.Errorf("%w; if %s is a system ID, write vm/%s -n %s", err, s.Names[0], name, idNamespace)
 		}
 	}
@@ -65,7 +65,7 @@ func requireVMs(ctx context.Context, finder *bmcaccess.Finder, s bmcaccess.Selec
 
 // resolveVM tells a system ID from the name of a VM that has a dot. required is the value of --namespace, or "".
 func resolveVM(ctx context.Context, finder *bmcaccess.Finder, literal client.ObjectKey, required string) (client.ObjectKey, error) {
-	namespace, name, _ := strings.Cut(literal.Name, ".")
+	namespace, name, _ := bmc.SplitSystemID(literal.Name)
 	mayBeID := namespace != "" && name != "" && (required == "" || required == namespace)
 	if !mayBeID {
 		return literal, nil

@@ -69,7 +69,7 @@ type Address struct {
 
 // AddressOf returns the address of a VM.
 func AddressOf(service Service, namespace, name string) Address {
-	return Address{Service: service, SystemID: namespace + "." + name}
+	return Address{Service: service, SystemID: SystemID(namespace, name)}
 }
 
 // ParseAddress reads a BMC address in Metal3's format, or the URL of a ComputerSystem. Errors do not quote the input,
@@ -92,11 +92,6 @@ func (a Address) Path() string { return systemsPath + a.SystemID }
 // String returns the address in Metal3's format.
 func (a Address) String() string {
 	return "redfish-virtualmedia+" + string(a.Service) + (&url.URL{Path: a.Path()}).EscapedPath()
-}
-
-// IsSystemID reports whether text is one segment of a path.
-func IsSystemID(text string) bool {
-	return strings.Trim(text, ".") != "" && !strings.Contains(text, "/")
 }
 
 // parseURL returns the path without a trailing slash, and drops a query.

@@ -19,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/logging"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
@@ -159,7 +160,7 @@ func (s *server) configureSimulation(ctx context.Context, h *hostingCluster, sou
 	}
 	var namespaces []string
 	for _, name := range names {
-		namespace, _, _ := strings.Cut(name, ".")
+		namespace, _, _ := bmc.SplitSystemID(name)
 		namespaces = append(namespaces, namespace)
 	}
 	s.config = config.ForSimulation(password.text, slices.Compact(namespaces))
@@ -190,7 +191,7 @@ func listVMNames(ctx context.Context, cluster *rest.Config) ([]string, error) {
 	}
 	names := make([]string, len(list.Items))
 	for i := range list.Items {
-		names[i] = list.Items[i].Namespace + "." + list.Items[i].Name
+		names[i] = bmc.SystemID(list.Items[i].Namespace, list.Items[i].Name)
 	}
 	slices.Sort(names)
 	return names, nil

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
@@ -215,7 +216,7 @@ func SystemOfTask(id redfish.TaskID) redfish.SystemID {
 }
 
 // EnhancedID returns the system ID that is valid under every convention.
-func (k Key) EnhancedID() string { return k.Namespace + "." + k.Name }
+func (k Key) EnhancedID() string { return bmc.SystemID(k.Namespace, k.Name) }
 
 func SortedKeys(keys []Key) []Key {
 	slices.SortFunc(keys, Key.Compare)
