@@ -60,8 +60,16 @@ func writeReasons(t *testing.T, out *strings.Builder, heading string, reasons co
 		fmt.Fprintf(out, "%s\n\n", introduction)
 	}
 	out.WriteString("| Reason | Status | Meaning |\n| --- | --- | --- |\n")
+	var phaseReasons []string // they share a row, because the phases are explained elsewhere
 	for _, reason := range reasons.constants {
+		if heading == "Degraded" && strings.HasPrefix(reason.value, "Member") {
+			phaseReasons = append(phaseReasons, "`"+reason.value+"`")
+			continue
+		}
 		out.WriteString(reasonRow(t, reason))
+	}
+	if len(phaseReasons) > 0 {
+		fmt.Fprintf(out, "| %s | True | A member is in that [phase](control-planes.md#member-phases). |\n", strings.Join(phaseReasons, ", "))
 	}
 }
 

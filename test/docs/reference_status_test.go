@@ -12,11 +12,12 @@ import (
 
 const statusPage = "docs/reference/status.md"
 
-// explainedInStatusPage returns the names in the first cells of each table whose first column has that title.
-func explainedInStatusPage(t *testing.T, title string) (tables [][]string) {
-	for paragraph := range strings.SplitSeq(readFile(t, statusPage), "\n\n") {
+// explainedIn returns the names in the first cells of each table of a page whose first column has that title.
+func explainedIn(t *testing.T, page, title string) (tables [][]string) {
+	for paragraph := range strings.SplitSeq(readFile(t, page), "\n\n") {
 		if strings.HasPrefix(paragraph, "| "+title+" |") {
-			tables = append(tables, findAll("(?m)^\\| `([^`]+)` \\|", paragraph))
+			firstCells := findAll(`(?m)^\|([^|]+)\|`, paragraph)
+			tables = append(tables, findAll("`([^`]+)`", strings.Join(firstCells, " ")))
 		}
 	}
 	return tables
@@ -39,7 +40,7 @@ func TestStatusPageExplainsEveryColumnOfTheCommands(t *testing.T) {
 		}
 	}
 	require.NotEmpty(t, headers)
-	tables := explainedInStatusPage(t, "Column")
+	tables := explainedIn(t, statusPage, "Column")
 	for _, header := range headers { // a header can be a part of a table, such as the columns of -o wide
 		isExplained := slices.ContainsFunc(tables, func(table []string) bool { return containsAll(table, header) })
 		require.True(t, isExplained, "no table of %s has all of %q", statusPage, header)
@@ -56,17 +57,23 @@ func TestStatusPageExplainsEveryColumnOfKubectl(t *testing.T) {
 		for _, name := range findAll(`printcolumn:name=(\w+)`, readFile(t, "controlplane/v1alpha1/"+file)) {
 			columns = append(columns, strings.ToUpper(name))
 		}
-		require.Contains(t, explainedInStatusPage(t, "Column"), columns)
+		require.Contains(t, explainedIn(t, statusPage, "Column"), columns)
 	}
 }
 
-func TestStatusPageExplainsEveryValue(t *testing.T) {
-	for _, c := range []struct{ title, file, pattern string }{
-		{"State", "controlplane/quorum/group.go", ` State = v1alpha1\.Reason(\w+)`},
-		{"Phase", "controlplane/v1alpha1/virtualizedcontrolplanestatus.go", ` MemberPhase = "(\w+)"`},
-		{"Data", "controlplane/v1alpha1/virtualizedcontrolplanestatus.go", ` MemberData = "(\w+)"`},
-		{"Phase", "controlplane/v1alpha1/hostmaintenance.go", ` MaintenancePhase = "(\w+)"`},
+func TestEveryValueOfAColumnIsExplained(t *testing.T) {
+	const memberStatus = "controlplane/v1alpha1/virtualizedcontrolplanestatus.go"
+	for name, c := range map[string]struct{ page, title, file, pattern string }{
+		"state":             {conditionsPage, "Reason", "controlplane/quorum/group.go", ` State = v1alpha1\.Reason(\w+)`},
+		"member phase":      {"docs/reference/control-planes.md", "Phase", memberStatus, ` MemberPhase = "(\w+)"`},
+		"member data":       {"docs/design/protection.md", "Value", memberStatus, ` MemberData = "(\w+)"`},
+		"maintenance phase": {conditionsPage, "Reason", "controlplane/v1alpha1/hostmaintenance.go", ` MaintenancePhase = "(\w+)"`},
 	} {
-		require.Contains(t, explainedInStatusPage(t, c.title), findAll(c.pattern, readFile(t, c.file)))
+		t.Run(name, func(t *testing.T) {
+			values := findAll(c.pattern, readFile(t, c.file))
+			require.NotEmpty(t, values)
+			hasTheValues := func(table []string) bool { return len(table) == len(values) && containsAll(table, values) }
+			require.True(t, slices.ContainsFunc(explainedIn(t, c.page, c.title), hasTheValues), "no table of %s has exactly %q", c.page, values)
+		})
 	}
 }
