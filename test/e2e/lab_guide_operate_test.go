@@ -8,6 +8,7 @@ import (
 	"net"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -47,57 +48,127 @@ func TestLabGuidesOperateAnInstallation(t *testing.T) {
 	require.Equal(t, running, kubectl(t, instances...), "no VM has restarted")
 }
 
+// legacyInstallation is one of the ways in which the legacy implementation gets installed.
+type legacyInstallation struct {
+	namespace, deployment, account string
+	// container and config are shown by the guide's first step.
+	container, config string
+	// changes are pairs of old and new text for OpenShift's manifests.
+	changes []string
+	// release is set if Helm has installed the objects.
+	release string
+}
+
 func TestLabGuidesMigrateALegacyInstallation(t *testing.T) {
-	adapt := strings.NewReplacer("name: "+string(LegacyRole), "name: "+string(ShippedRole), "openshift-install", guideNamespace)
-	objects := adapt.Replace(documentedRole + "---\n" + documentedInstallation)
-	for name, install := range map[string]func(*operatorDesk, *testing.T, string) *strings.Replacer{
-		"manifests":  (*operatorDesk).installLegacyManifests,
-		"Helm chart": (*operatorDesk).installLegacyChart,
+	ansible := legacyInstallation{
+		namespace: legacyName, deployment: legacyName, account: "kubevirt-redfish-sa", container: legacyName, config: "secret/kubevirt-redfish-config",
+		changes: []string{"kubevirt-redfish-secret", "kubevirt-redfish-config", "kubevirt-redfish-binding", "kubevirt-redfish-rolebinding"},
+	}
+	namespaced := ansible
+	namespaced.namespace = guideNamespace
+	namespaced.changes = slices.Concat(ansible.changes, []string{"kind: ClusterRole", "kind: Role"})
+	for name, legacy := range map[string]legacyInstallation{
+		"manifests":    {namespace: legacyName, deployment: legacyName, account: legacyName, container: legacyName, config: "secret/kubevirt-redfish-secret"},
+		"Ansible role": ansible,
+		"Ansible role with a Role in the namespace of the VMs": namespaced,
+		"Helm chart with a ConfigMap and other names": {
+			namespace: legacyName, deployment: "bmc-kubevirt-redfish", account: legacyName, container: "server", config: "configmap/bmc-config", release: "bmc",
+			changes: []string{
+				"kind: Secret", "kind: ConfigMap", "type: Opaque\nstringData:", "data:",
+				"secret: {secretName: kubevirt-redfish-secret}", "configMap: {name: bmc-config}", "kubevirt-redfish-secret", "bmc-config",
+				"volumes:\n", "volumes:\n        - {name: other, secret: {secretName: other, optional: true}}\n",
+				"- name: kubevirt-redfish\n", "- name: server\n",
+				"volumeimportsources]\n    verbs: [get, list, watch,", "volumeimportsources]\n    verbs: [get, list,",
+			},
+		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			o := newOperatorDesk(t)
-			t.Cleanup(func() {
-				kubectl(t, "delete", "clusterrole,clusterrolebinding", "kubevirt-redfish-watch", "kubevirt-redfish-logs", "--ignore-not-found")
-			})
-			o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
-			hasPermissions := func() {
-				for _, permission := range []string{"watch datavolumes.cdi.kubevirt.io", "list pods", "get pods --subresource=log"} {
-					o.run(t, "kubectl auth can-i "+permission+" -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish")
-				}
-			}
-			o.follow(t, tutorial.Guide{Path: "guides/migrate.md", Replace: install(o, t, objects), Before: map[string]func(){"grep -q": hasPermissions}})
-			o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, markers.Product)+"/redfish/v1/Systems/cp1.vm-1")
-		})
+		t.Run(name, func(t *testing.T) { newOperatorDesk(t).followMigrate(t, legacy) })
 	}
 }
 
-func (o *operatorDesk) installLegacyManifests(t *testing.T, objects string) *strings.Replacer {
+func (o *operatorDesk) followMigrate(t *testing.T, legacy legacyInstallation) {
 	t.Helper()
-	o.write(t, "legacy.yaml", objects)
-	o.run(t, "kubectl create -f legacy.yaml")
-	return nil
+	t.Cleanup(func() {
+		kubectl(t, "delete", "clusterrole,clusterrolebinding", "kubevirt-redfish-watch", "kubevirt-redfish-logs", "--ignore-not-found")
+	})
+	o.run(t, "kubectl label vm vm-1 -n cp1 redfish-enabled=true")
+	o.installLegacy(t, legacy)
+	servesTheVM := func(service string) {
+		o.run(t, "curl -fsS -u 'admin:correct horse' http://"+o.server.behind(t, service)+"/redfish/v1/Systems/cp1.vm-1")
+	}
+	o.follow(t, tutorial.Guide{Path: "guides/migrate.md", Replace: legacy.adaptations(t), Before: map[string]func(){
+		"kubectl create clusterrole": func() { servesTheVM(legacy.deployment) },
+		"grep -q": func() {
+			for _, permission := range []string{"watch datavolumes.cdi.kubevirt.io", "list pods", "get pods --subresource=log"} {
+				o.run(t, "kubectl auth can-i "+permission+" -A --as system:serviceaccount:"+legacy.namespace+":"+legacy.account)
+			}
+			image := kubectl(t, "get", "deployment", legacy.deployment, "-n", legacy.namespace, "-o", "jsonpath={..image}")
+			require.Equal(t, "registry.example.com/kubevirt-redfish:1a2b3c4d", image)
+			o.legacy = nil
+		},
+	}})
+	servesTheVM(markers.Product)
+
+	// An object of the chart may have the name of a legacy one.
+	remaining := kubectl(t, "get", "-f", filepath.Join(o.Dir, legacyObjects), "-n", legacy.namespace, "--ignore-not-found", "-o",
+		`jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.annotations.meta\.helm\.sh/release-name} {end}`)
+	for object := range strings.FieldsSeq(remaining) {
+		require.True(t, strings.HasSuffix(object, ":"+markers.Product), "%s is left over", object)
+	}
 }
 
-// installLegacyChart has the legacy chart's differences: a release of our name, a ConfigMap, and no watch on DataVolumes.
-// It returns the replacements in the guide's table.
-func (o *operatorDesk) installLegacyChart(t *testing.T, objects string) *strings.Replacer {
-	t.Helper()
-	objects = regexp.MustCompile(`(?s)apiVersion: v1\nkind: Namespace.*?---\n`).ReplaceAllString(objects, "")
-	objects = regexp.MustCompile(`(datavolumes.*\n.*)watch, `).ReplaceAllString(objects, "$1")
-	o.write(t, "legacy/Chart.yaml", "{apiVersion: v2, name: legacy, version: 0.2.1}")
-	o.write(t, "legacy/templates/all.yaml", strings.NewReplacer(
-		"kind: Secret", "kind: ConfigMap", "type: Opaque\nstringData:", "data:",
-		"secret: {secretName: kubevirt-redfish-secret}", "configMap: {name: kubevirt-redfish-config}", "kubevirt-redfish-secret", "kubevirt-redfish-config",
-	).Replace(objects))
-	o.run(t, `helm install kubevirt-redfish legacy -n kubevirt-redfish --create-namespace
-		! kubectl auth can-i watch datavolumes.cdi.kubevirt.io -A --as system:serviceaccount:kubevirt-redfish:kubevirt-redfish`)
+// legacyObjects is the file with the objects of a legacy installation, in a chart that only Helm's case uses.
+const legacyObjects = "legacy/templates/all.yaml"
 
-	page := readGuide(t, "../guides/migrate.md")
-	first := func(pattern string) string { return regexp.MustCompile(pattern).FindStringSubmatch(page)[1] }
-	return strings.NewReplacer(
-		first(`(kubectl get secret .*)`), first("Read the configuration \\| `(.*?)`"),
-		first(`(kubectl delete -n .*\n.*)`), first("Delete the legacy objects \\| `(.*?)`"),
-	)
+func (o *operatorDesk) installLegacy(t *testing.T, legacy legacyInstallation) {
+	t.Helper()
+	_, installation, _ := strings.Cut(documentedInstallation, "---\n") // without the Namespace
+	objects := strings.NewReplacer(
+		"name: "+string(LegacyRole), "name: "+string(ShippedRole),
+		"openshift-install", guideNamespace,
+		"kind: Deployment\nmetadata:\n  name: "+legacyName, "kind: Deployment\nmetadata:\n  name: "+legacy.deployment,
+		"kind: Service\nmetadata:\n  name: "+legacyName, "kind: Service\nmetadata:\n  name: "+legacy.deployment,
+		"kind: ServiceAccount\nmetadata:\n  name: "+legacyName, "kind: ServiceAccount\nmetadata:\n  name: "+legacy.account,
+		"kind: ServiceAccount, name: "+legacyName, "kind: ServiceAccount, name: "+legacy.account,
+		"serviceAccountName: "+legacyName, "serviceAccountName: "+legacy.account,
+		"namespace: "+legacyName, "namespace: "+legacy.namespace,
+	).Replace(documentedRole + "---\n" + installation)
+	for change := range slices.Chunk(legacy.changes, 2) {
+		require.Contains(t, objects, change[0])
+		objects = strings.ReplaceAll(objects, change[0], change[1])
+	}
+	o.write(t, legacyObjects, objects)
+	o.legacy = &legacy
+	t.Cleanup(func() {
+		kubectl(t, "delete", "-f", filepath.Join(o.Dir, legacyObjects), "-n", legacy.namespace, "--ignore-not-found")
+	})
+
+	kubectl(t, "create", "namespace", legacyName)
+	if legacy.release == "" {
+		o.run(t, "kubectl create -f "+legacyObjects+" -n "+legacy.namespace)
+		return
+	}
+	o.write(t, "legacy/Chart.yaml", "{apiVersion: v2, name: legacy, version: 0.2.1}")
+	o.run(t, "helm install "+legacy.release+" legacy -n "+legacy.namespace)
+}
+
+// adaptations returns what the guide tells the reader of such an installation to change in its commands, and
+// what differs in their output.
+func (l legacyInstallation) adaptations(t *testing.T) *strings.Replacer {
+	t.Helper()
+	changes := []string{
+		"NAMESPACE=" + legacyName, "NAMESPACE=" + l.namespace,
+		"DEPLOYMENT=" + legacyName, "DEPLOYMENT=" + l.deployment,
+		"kubevirt-redfish kubevirt-redfish secret/kubevirt-redfish-secret", l.container + " " + l.account + " " + l.config,
+		`deployment "` + legacyName, `deployment "` + l.deployment,
+	}
+	if l.release != "" {
+		page := readGuide(t, "../guides/migrate.md")
+		deletion := regexp.MustCompile(`kubectl delete -n (.*\\\n)*.*`).FindString(page)
+		uninstallation := regexp.MustCompile("helm uninstall [^`]*").FindString(page)
+		changes = append(changes, deletion, strings.Replace(uninstallation, "RELEASE", l.release, 1))
+	}
+	return strings.NewReplacer(changes...)
 }
 
 func (o *operatorDesk) followExpose(t *testing.T) {
@@ -236,6 +307,8 @@ func (o *operatorDesk) requireEverySetting(t *testing.T) {
 type operatorDesk struct {
 	*reader
 	shell tutorial.Shell
+	// legacy is set while such an installation has the server's Deployment.
+	legacy *legacyInstallation
 	// These are nil while they do not run.
 	server, controller *localPod
 	router             net.Listener
@@ -299,12 +372,16 @@ func (o *operatorDesk) start(t *testing.T) {
 	if o.server != nil {
 		return
 	}
-	deployments := kubectl(t, "get", "deployments", "-n", markers.Product, "-o", "name")
+	namespace, name := markers.Product, "kubevirt-redfish"
+	if o.legacy != nil {
+		namespace, name = o.legacy.namespace, o.legacy.deployment
+	}
+	deployments := kubectl(t, "get", "deployments", "-n", namespace, "-o", "name")
 	if deployments == "" {
 		return
 	}
-	o.server = newLocalPod(t, markers.Product, "kubevirt-redfish").run(t)
-	o.router = relay(t, "127.0.0.1:443", o.server.behind(t, "kubevirt-redfish"))
+	o.server = newLocalPod(t, namespace, name).run(t)
+	o.router = relay(t, "127.0.0.1:443", o.server.behind(t, name))
 	if strings.Contains(deployments, "kubevirt-redfish-controller") {
 		o.controller = newLocalPod(t, markers.Product, "kubevirt-redfish-controller")
 		lab.cluster.RouteWebhooks(t, o.controller.behind(t, guardName))
