@@ -1,7 +1,7 @@
 # A pool of three worker VMs. They stay off until an installer or Metal3 starts them.
 #
 # Each VM needs the Secret that its annotation names, with its BMC login. Each pool on a network needs its own MAC
-# addresses, so replace their placeholder with five bytes that start with 02. docs/installers/hosted.md shows both steps.
+# addresses, so replace their placeholder with five bytes that start with 02. docs/guides/workers.md shows both steps.
 # To add a worker, copy a VM, and change the last byte of its MAC address and every occurrence of its name.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine

@@ -25,7 +25,7 @@ func TestCauseReferenceIsCurrent(t *testing.T) {
 
 func TestOneSearchLeadsFromACauseToItsRule(t *testing.T) {
 	var set []string
-	for _, dir := range []string{"controlplane", "internal"} {
+	for _, dir := range []string{"controlplane", "cmd"} {
 		require.NoError(t, fs.WalkDir(repository, dir, func(name string, _ fs.DirEntry, err error) error {
 			if path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") {
 				set = append(set, findAll(`problem\.New\(problem\.(\w+),`, readFile(t, name))...)

@@ -300,7 +300,7 @@ func (r *reader) finishReinstallation(t *testing.T) {
 // poolScript returns the commands that create the example pool, to which several guides link.
 func poolScript(t *testing.T) string {
 	t.Helper()
-	_, section, _ := splitAtSection(t, "hosted.md", "Create the workers")
+	_, section, _ := splitAtSection(t, "../guides/workers.md", "Create the workers")
 	return codeBlocks(section, "sh")[0]
 }
 
