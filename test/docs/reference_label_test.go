@@ -13,7 +13,7 @@ import (
 func TestLabelReferenceHasEveryKeyOfTheCode(t *testing.T) {
 	page := readFile(t, "docs/reference/labels.md")
 	var keys []string
-	for _, dir := range []string{"controlplane", "internal", "kubevirt", "vmpolicy"} {
+	for _, dir := range []string{"auth", "cmd", "controlplane", "internal", "kubevirt", "redfish", "vmpolicy"} {
 		require.NoError(t, fs.WalkDir(repository, dir, func(name string, _ fs.DirEntry, err error) error {
 			if path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 				return err
