@@ -13,12 +13,13 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/examplevalues"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tutorial"
 )
 
 const teamManifest = "manifests/rbac/team.yaml"
 
-// Only the first step runs as the administrator. The certificate is rotated between the installation and the repair.
+// Only the first and the last step run as the administrator. The certificate is rotated between the installation and the repair.
 func TestLabGuidesLetATeamServeItself(t *testing.T) {
 	prepareForGuides(t)
 	admin := &operatorDesk{reader: newReader(t)}
@@ -31,7 +32,8 @@ func TestLabGuidesLetATeamServeItself(t *testing.T) {
 	serveUnattendedInstaller(t)
 
 	const page = "../../docs/guides/team.md"
-	grant := tutorial.Read(t, page)[0]
+	steps := tutorial.Read(t, page)
+	grant, revoke := steps[0], steps[len(steps)-1]
 	require.Contains(t, grant.Script, teamManifest)
 	tutorial.Shell{Dir: admin.Dir, Env: admin.Env}.Run(t, grant)
 
@@ -40,7 +42,7 @@ func TestLabGuidesLetATeamServeItself(t *testing.T) {
 	team.requireNothingElsewhere(t)
 	tutorial.Shell{Dir: team.Dir, Env: team.Env}.Follow(t, tutorial.Guide{
 		Path:   page,
-		Skip:   map[string]string{teamManifest: "the administrator has run it"},
+		Skip:   map[string]string{teamManifest: "the administrator has run it", "delete rolebinding": "the administrator runs it last"},
 		Ignore: regexp.MustCompile(`(?m)^prod-\d:|(warnings|not checked|passed): \d+`),
 		Before: map[string]func(){
 			"connect prod": func() {
@@ -52,6 +54,13 @@ func TestLabGuidesLetATeamServeItself(t *testing.T) {
 	})
 	require.Contains(t, team.run(t, "kubevirt-redfish preflight -n cp1 -f prod.yaml >&2"), "Passed      bmc: ")
 	require.NotContains(t, team.run(t, "kubevirt-redfish snippets ipi prod -n cp1 --reinstall"), "certificate")
+
+	tutorial.Shell{Dir: admin.Dir, Env: admin.Env}.Run(t, revoke)
+	anyones := kubectl(t, "auth", "can-i", "--list", "-n", guideNamespace, "--as", "bob")
+	harness.Eventually(t, func() bool {
+		teams := kubectl(t, "auth", "can-i", "--list", "-n", guideNamespace, "--as", "alice", "--as-group", "team-a")
+		return teams == anyones
+	}, "the team has no permission of its own")
 }
 
 // serveUnattendedInstaller serves an ISO that finishes by itself, because replace waits for that.
