@@ -24,7 +24,7 @@ spec:
     url: https://bmc.apps.hosting.example.com
   cluster:
     domain: prod-east.example.com
-    machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/reference/control-planes.md
+    machineNetworks: [192.0.2.0/24] # also the workers' subnet; for separate subnets see docs/guides/plan-control-plane.md
     apiVIPs: [192.0.2.10]
     ingressVIPs: [192.0.2.11]
     staticAddresses:

@@ -58,7 +58,7 @@ func TestMemberStaysOnAnUnreachableNodeUntilItIsOutOfService(t *testing.T) {
 	})
 }
 
-// The class and the quota are those of docs/reference/control-planes.md.
+// The class and the quota are those of docs/guides/hosting-nodes.md.
 func TestPreemptingClassGivesAMemberItsRoomBack(t *testing.T) {
 	e := newEnv(t)
 	p := e.createHealthyPlane("cp")
