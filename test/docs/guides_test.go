@@ -34,7 +34,7 @@ func TestMembersAreInTheAgentsISOAfterTenCommands(t *testing.T) {
 func TestProceduresNameWhatMetal3NeedsOrUndoes(t *testing.T) {
 	for name, c := range map[string]struct{ page, section, want string }{
 		"a stopped member is started again":  {"docs/guides/replace-member.md", "Replace a member of any other cluster", "`online: false`"},
-		"a rotated password is copied":       {"docs/guides/create-control-plane.md", "Credentials", "`snippets --secrets-only`"},
+		"a rotated password is copied":       {"docs/guides/rotate-credentials.md", "A member's BMC login", "`snippets --secrets-only`"},
 		"subscriptions need another login":   {"docs/installers/metal3.md", "Problems", "`BMCEventSubscription`"},
 		"an added host is used by a Machine": {"docs/installers/openshift.md", "Install a new member", "kind: Machine\n"},
 	} {

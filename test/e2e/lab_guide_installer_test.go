@@ -65,7 +65,7 @@ func (r *reader) write(t *testing.T, name, text string) {
 func (r *reader) rotatePassword(t *testing.T) {
 	t.Helper()
 	before := readSecret(t, guideNamespace, "prod-0-bmc")["password"]
-	_, rotation, _ := splitAtSection(t, "../guides/create-control-plane.md", "Credentials")
+	_, rotation, _ := splitAtSection(t, "../guides/rotate-credentials.md", "A member's BMC login")
 	r.run(t, codeBlocks(rotation, "sh")[0])
 	require.NotEqual(t, before, readSecret(t, guideNamespace, "prod-0-bmc")["password"])
 }
