@@ -21,7 +21,7 @@ func FuzzSecretLoginSurvivesBasicAuthentication(f *testing.F) {
 			if login, err := read(secret); err == nil {
 				r := http.Request{Header: http.Header{"Authorization": {login.Authorization()}}}
 				sentUser, sentPassword, _ := r.BasicAuth()
-				require.Equal(t, bmc.Login{user, password}, bmc.Login{sentUser, sentPassword})
+				require.Equal(t, bmc.Login{Username: user, Password: password}, bmc.Login{Username: sentUser, Password: sentPassword})
 			}
 		}
 	})
