@@ -30,7 +30,9 @@ const separate = separateTitles.map((title) => {
 });
 
 /** The sidebar of each separate page, by the page's path. */
-const separateSidebars = Object.fromEntries(separate.flatMap((section) => section.items.map(({ link }) => [link, [section]])));
+const separateSidebars = Object.fromEntries(
+  separate.flatMap((section) => section.items.map(({ link }) => [link, [section]])),
+);
 
 /** Sends links that leave docs/ to the repository. @param {string} href @param {string} page */
 function resolveLink(href, page) {
@@ -73,7 +75,8 @@ export default defineConfig({
       options: {
         // People paste error messages, so a result must have all the words.
         miniSearch: { searchOptions: { combineWith: 'AND', fuzzy: false } },
-        _render: (source, env, markdown) => (`/${env.relativePath}` in separateSidebars ? '' : markdown.render(source, env)),
+        _render: (source, env, markdown) =>
+          `/${env.relativePath}` in separateSidebars ? '' : markdown.render(source, env),
       },
     },
     outline: [2, 3],
