@@ -163,7 +163,10 @@ func retryingStatus(m *model.Machine, now time.Time) redfish.Status {
 	}
 	message := cmp.Or(importProblem(m, now), vmProblem(m.VM))
 	if n := m.VM.OptionalFields().StartFailures; n > 0 {
-		message = "The start failed " + strconv.Itoa(n) + " times in a row"
+		message = "The start failed once"
+		if n > 1 {
+			message = "The start failed " + strconv.Itoa(n) + " times in a row"
+		}
 		if next := m.VM.OptionalFields().RetryAfter; next != nil {
 			message += "; the next attempt is not before " + next.UTC().Format(time.RFC3339)
 		}

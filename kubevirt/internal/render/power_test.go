@@ -143,6 +143,10 @@ func TestPowerStateAndHealth(t *testing.T) {
 			machine(model.Always, "ended", backOff, withPrintableStatus("CrashLoopBackOff")), poweringOn, starting, warning,
 			"3 times in a row; the next attempt is not before 2026-07-01T12:01:00Z",
 		},
+		"will start: first backoff": {
+			machine(model.Always, "ended", func(m *model.Machine) { m.VM.Optional = &model.OptionalFields{StartFailures: 1} }), poweringOn, starting, warning,
+			"The start failed once",
+		},
 		"will start: VMI creation fails": {machine(model.Always, "ended", createFails), poweringOn, starting, warning, "exceeded quota"},
 		"will start: a volume is missing": {
 			machine(model.Always, "ended", withPrintableStatus("ErrorPvcNotFound")), poweringOn, starting, warning, "PersistentVolumeClaim",
