@@ -34,8 +34,8 @@ require (
 	k8s.io/klog/v2 v2.140.0
 	k8s.io/streaming v0.37.4
 	k8s.io/utils v0.0.0-20261209134722-0fdc4ec4e9cd
-	kubevirt.io/api v1.9.0
-	kubevirt.io/client-go v1.9.0
+	kubevirt.io/api v1.10.0
+	kubevirt.io/client-go v1.10.0
 	kubevirt.io/containerized-data-importer-api v1.66.0
 	sigs.k8s.io/controller-runtime v0.25.3
 	sigs.k8s.io/json v0.0.0-20260909141634-11ed52e25bc5

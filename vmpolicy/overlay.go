@@ -35,6 +35,8 @@ func applyOverlay(base *kubevirtv1.VirtualMachineInstanceTemplateSpec, patch *ru
 		return nil, errors.New("the label " + ClusterLabel + " cannot be changed")
 	case t.Spec.EvictionStrategy == nil || *t.Spec.EvictionStrategy != EvictionStrategy:
 		return nil, errors.New("evictionStrategy cannot be changed")
+	case t.Spec.VirtualMachineState != nil: // the controller keeps, checks and deletes only the claim that KubeVirt creates by itself
+		return nil, errors.New("virtualMachineState is not supported")
 	case t.Spec.ReadinessProbe == nil && base.Spec.ReadinessProbe != nil || t.Spec.Domain.Firmware == nil || t.Spec.Domain.Firmware.Bootloader == nil:
 		return nil, errors.New("readinessProbe, firmware and bootloader cannot be removed")
 	}

@@ -166,6 +166,7 @@ func TestOverlayAppendsDevicesAndCannotDisableProtection(t *testing.T) {
 	disks := buildVM(t, "template: {spec: {domain: {devices: {disks: [{name: config}]}}}}").Spec.Template.Spec.Domain.Devices.Disks
 	require.Equal(t, "root config", disks[0].Name+" "+disks[2].Name)
 	for overlay, want := range map[string]string{
+		"{spec: {virtualMachineState: {source: {name: state}}}}":                    "virtualMachineState",
 		"{spec: {evictionStrategy: LiveMigrate}}":                                   "evictionStrategy",
 		"{metadata: {labels: {vcp-cluster: other}}}":                                "vcp-cluster",
 		"{spec: {readinessProbe: null}}":                                            "cannot be removed",

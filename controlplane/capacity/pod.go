@@ -109,13 +109,18 @@ func (p *Pod) Rejection(node *corev1.Node) string {
 	return ""
 }
 
+// hasCPUManager also reads the label without a prefix, which older versions of KubeVirt set.
+func hasCPUManager(node *corev1.Node) bool {
+	return node.Labels[kubevirtv1.CPUManager] == "true" || node.Labels["cpumanager"] == "true"
+}
+
 func (p *Pod) labelMismatch(node *corev1.Node) string {
 	for _, s := range p.separations {
 		if s.isSpread() && !metav1.HasLabel(node.ObjectMeta, s.key) {
 			return "has no label " + s.key
 		}
 	}
-	if p.needsCPUManager && node.Labels[kubevirtv1.CPUManager] != "true" && node.Labels[kubevirtv1.DeprecatedCPUManager] != "true" {
+	if p.needsCPUManager && !hasCPUManager(node) {
 		return "has no CPU manager"
 	}
 	if p.selects(node) {
