@@ -49,7 +49,24 @@ func (v *Virt) createStartRevision(vm *vmObject) error {
 func (v *Virt) startedSpec(vmi *vmiObject) *kubevirtv1.VirtualMachineSpec {
 	var started *kubevirtv1.VirtualMachineSpec
 	v.domains.with(keyOf(vmi), vmi.UID, func(dom *domain) { started = dom.started })
+	if started == nil { // the VMI's reconciler drops the domain if it looks just before the VMI is created
+		return v.specInRevision(vmi)
+	}
 	return started
+}
+
+// specInRevision returns the spec in a VMI's ControllerRevision, or nil if it has none that is readable.
+func (v *Virt) specInRevision(vmi *vmiObject) *kubevirtv1.VirtualMachineSpec {
+	key := store.Key{Namespace: vmi.Namespace, Name: vmi.Status.VirtualMachineRevisionName}
+	revision, _, err := load[appsv1.ControllerRevision](v.Store, resource.ControllerRevisions, key)
+	if err != nil || revision == nil {
+		return nil
+	}
+	var vm kubevirtv1.VirtualMachine
+	if err := json.Unmarshal(revision.Data.Raw, &vm); err != nil || vm.Spec.Template == nil {
+		return nil
+	}
+	return &vm.Spec
 }
 
 // bumpGeneration updates the VMI's generation annotation if the VM changed but its template did not.
