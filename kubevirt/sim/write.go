@@ -150,7 +150,7 @@ func (a *api) parseDraft(w http.ResponseWriter, q *request, b []byte) (*store.Dr
 	for _, text := range virt.Warnings(q.typ, d) {
 		w.Header().Add("Warning", fmt.Sprintf(`299 - %q`, text))
 	}
-	return d, reportUnknownFields(w, q, unknown)
+	return d, reportUnknownFields(w, q, b, unknown)
 }
 
 // unknownConversion returns the error suffix that the API server adds for built-in kinds.
@@ -203,7 +203,7 @@ func mergeStringData(t *resource.Type, d *store.Draft) error {
 	return nil
 }
 
-func reportUnknownFields(w http.ResponseWriter, q *request, unknown []string) error {
+func reportUnknownFields(w http.ResponseWriter, q *request, body []byte, unknown []string) error {
 	if len(unknown) == 0 {
 		return nil
 	}
@@ -214,10 +214,10 @@ func reportUnknownFields(w http.ResponseWriter, q *request, unknown []string) er
 	switch q.query.Get("fieldValidation") {
 	case metav1.FieldValidationStrict:
 		text := "strict decoding error: " + strings.Join(texts, ", ")
-		if q.verb != "patch" {
-			text = fmt.Sprintf("%s in version %q cannot be handled as a %s: %s", q.typ.Kind, q.version, q.typ.Kind, text)
+		if q.verb == "patch" { // the API server names no object, and quotes the result of the patch
+			return apierrors.NewInvalid(schema.GroupKind{}, "", field.ErrorList{field.Invalid(field.NewPath("patch"), string(body), text)})
 		}
-		return apierrors.NewBadRequest(text)
+		return apierrors.NewBadRequest(fmt.Sprintf("%s in version %q cannot be handled as a %s: %s", q.typ.Kind, q.version, q.typ.Kind, text))
 	case metav1.FieldValidationIgnore:
 	default:
 		for _, t := range texts {

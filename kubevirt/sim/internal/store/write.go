@@ -107,7 +107,7 @@ func (s *Store) update(base *Object, d *Draft, opts Options) (*Object, error) {
 		d.Meta.Generation++
 	}
 	d.Meta.ResourceVersion = base.Meta.ResourceVersion
-	if b, err := d.encode(t); err != nil || bytes.Equal(b, base.JSON) {
+	if b, err := d.encode(t); err != nil || sameObject(b, base.JSON) {
 		return base, err
 	}
 	o, err := d.object(t, s.revision+1)
@@ -168,6 +168,16 @@ func (d *Draft) sameSpec(base *Object) (bool, error) {
 		}
 	}
 	return true, nil
+}
+
+// sameObject reports whether two compact objects are equal, in any order of their fields. The lengths spare
+// most writes the decoding.
+func sameObject(a, b []byte) bool {
+	if len(a) != len(b) {
+		return false
+	}
+	same, err := sameJSON(a, b)
+	return err == nil && same
 }
 
 func sameJSON(a, b json.RawMessage) (bool, error) {
