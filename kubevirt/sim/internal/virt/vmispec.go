@@ -107,10 +107,9 @@ func setCPUDefaults(d *kubevirtv1.DomainSpec) {
 		d.CPU = &kubevirtv1.CPU{}
 	}
 	c := d.CPU
-	if c.Sockets == 0 && c.Cores == 0 && c.Threads == 0 {
-		c.Sockets = socketsFor(d.Resources)
+	if c.Sockets == 0 && c.Cores == 0 && c.Threads == 0 { // KubeVirt does not complete a partial topology
+		c.Sockets, c.Cores, c.Threads = socketsFor(d.Resources), 1, 1
 	}
-	c.Sockets, c.Cores, c.Threads = max(c.Sockets, 1), max(c.Cores, 1), max(c.Threads, 1)
 }
 
 // socketsFor counts one socket per CPU of the limits, else of the requests.
