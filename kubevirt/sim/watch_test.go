@@ -56,56 +56,6 @@ func (c cluster) setOddLabel(t *testing.T, name, odd string) *corev1.ConfigMap {
 	return cm
 }
 
-func TestWatchResumesWhereAListEnded(t *testing.T) {
-	c := startWithConfigMaps(t, 3)
-	list, err := c.kube.CoreV1().ConfigMaps("default").List(t.Context(), metav1.ListOptions{})
-	require.NoError(t, err)
-	c.setOddLabel(t, "c-000", "7")
-	require.NoError(t, c.kube.CoreV1().ConfigMaps("default").Delete(t.Context(), "c-002", metav1.DeleteOptions{}))
-	w := c.watch(t, metav1.ListOptions{ResourceVersion: list.ResourceVersion})
-	requireNext(t, w, "MODIFIED c-000")
-	deleted := requireNext(t, w, "DELETED c-002")
-	require.NotEqual(t, list.Items[2].ResourceVersion, deleted.GetResourceVersion(), "a deletion has a revision of its own")
-	last := c.setOddLabel(t, "c-001", "8")
-	require.Equal(t, last.ResourceVersion, requireNext(t, w, "MODIFIED c-001").GetResourceVersion())
-}
-
-func TestWatchWithSelectorShowsObjectsEnterAndLeave(t *testing.T) {
-	c := startWithConfigMaps(t, 2)
-	w := c.watch(t, metav1.ListOptions{LabelSelector: "odd=1"})
-	requireNext(t, w, "ADDED c-001")
-	c.setOddLabel(t, "c-000", "1")
-	requireNext(t, w, "ADDED c-000")
-	c.setOddLabel(t, "c-001", "2")
-	requireNext(t, w, "DELETED c-001")
-	c.setOddLabel(t, "c-001", "3")
-	c.setOddLabel(t, "c-000", "1") // no change, no event
-	require.NoError(t, c.kube.CoreV1().ConfigMaps("default").Delete(t.Context(), "c-000", metav1.DeleteOptions{}))
-	requireNext(t, w, "DELETED c-000")
-}
-
-func TestWatchListEndsItsInitialEventsWithABookmark(t *testing.T) {
-	c := startWithConfigMaps(t, 2)
-	w := c.watch(t, metav1.ListOptions{SendInitialEvents: new(true), ResourceVersionMatch: metav1.ResourceVersionMatchNotOlderThan, AllowWatchBookmarks: true})
-	requireNext(t, w, "ADDED c-000")
-	requireNext(t, w, "ADDED c-001")
-	bookmark := requireNext(t, w, "BOOKMARK ")
-	require.Equal(t, "true", bookmark.GetAnnotations()[metav1.InitialEventsAnnotationKey])
-	resumed := c.watch(t, metav1.ListOptions{ResourceVersion: bookmark.GetResourceVersion()})
-	c.setOddLabel(t, "c-000", "5")
-	requireNext(t, w, "MODIFIED c-000")
-	requireNext(t, resumed, "MODIFIED c-000")
-}
-
-func TestWatchFromATooOldRevisionIsGone(t *testing.T) {
-	c := startWithConfigMaps(t, 2)
-	list, err := c.kube.CoreV1().ConfigMaps("default").List(t.Context(), metav1.ListOptions{})
-	require.NoError(t, err)
-	c.setOddLabel(t, "c-000", "5")
-	c.Faults().Expire("configmaps")
-	requireNext(t, c.watch(t, metav1.ListOptions{ResourceVersion: list.ResourceVersion}), "ERROR Expired")
-}
-
 func TestHistoryIsBounded(t *testing.T) {
 	tier.Full(t, "makes 5,000 writes")
 	c := startWithConfigMaps(t, 1)
@@ -114,17 +64,6 @@ func TestHistoryIsBounded(t *testing.T) {
 		c.setOddLabel(t, "c-000", string(rune('a'+i%2)))
 	}
 	requireNext(t, c.watch(t, metav1.ListOptions{ResourceVersion: first.ResourceVersion}), "ERROR Expired")
-}
-
-func TestWatchEndsAtItsTimeout(t *testing.T) {
-	c := startWithConfigMaps(t, 0)
-	w := c.watch(t, metav1.ListOptions{TimeoutSeconds: new(int64(1))})
-	select {
-	case _, ok := <-w.ResultChan():
-		require.False(t, ok)
-	case <-time.After(waitTimeout):
-		require.Fail(t, "still open")
-	}
 }
 
 func TestRemovingAWatchLagDeliversItsEvents(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/powercontract"
 )
 
@@ -72,6 +73,8 @@ var admissionRows = map[string]admissionRow{
 	"non-numeric grace period": {vmSpec{edit: func(spec object) {
 		spec.at("template", "spec").(map[string]any)["terminationGracePeriodSeconds"] = "soon"
 	}}, deniedByMutator + `spec.template.spec.terminationGracePeriodSeconds in body must be of type integer: "string"`},
+	"numeric runStrategy": {vmSpec{edit: func(spec object) { spec["runStrategy"] = 7 }},
+		deniedByMutator + `spec.runStrategy in body must be of type string: "number"`},
 	"null labels": {vmSpec{edit: func(spec object) {
 		spec.at("template", "metadata").(map[string]any)["labels"] = nil
 	}}, deniedByMutator + `spec.template.metadata.labels in body must be of type object: "null"`},
@@ -173,6 +176,28 @@ func TestAdmissionOfVMIs(t *testing.T) {
 			require.Equal(s, row.want, s.normalize(s.patch(mergePatch, s.path(vmis, vm), row.patch), vm))
 		})
 	}
+	s.row("an update with the same spec is allowed", func(s *testNS) {
+		require.Equal(s, "200", updateVMIStatus(s, "updated").String(), "the order of the spec's fields must not matter")
+		require.Equal(s, http.StatusNotFound, s.request(http.MethodPut, s.path(vmis, "updated")+"/status", s.get(vmis, "updated")).code)
+	})
+	s.row("only KubeVirt can change the status", func(s *testNS) {
+		resp := updateVMIStatus(s, "ignored")
+		require.Equal(s, "200", resp.String())
+		require.Empty(s, resp.body.text("status", "fsFreezeStatus"))
+	})
+}
+
+// updateVMIStatus starts a VM, and sends its VMI back with a changed status.
+func updateVMIStatus(s *testNS, name string) (resp response) {
+	s.createVM(name, vmSpec{})
+	s.waitRunning(name)
+	harness.Eventually(s, func() bool { // the controllers write too
+		vmi := s.get(vmis, name)
+		vmi.at("status").(map[string]any)["fsFreezeStatus"] = "frozen"
+		resp = s.request(http.MethodPut, s.path(vmis, name), vmi)
+		return resp.code != http.StatusConflict
+	})
+	return resp
 }
 
 func TestAdmissionOfHotplug(t *testing.T) {

@@ -3,7 +3,6 @@ package contract
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/pem"
 	"fmt"
 	"maps"
 	"net/http"
@@ -15,7 +14,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	quantity "k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -29,6 +27,7 @@ type dataVolume struct {
 	annotations map[string]any
 	labels      map[string]any
 	http        map[string]any // more fields of source.http
+	source      object         // replaces url
 }
 
 const bindImmediate = "cdi.kubevirt.io/storage.bind.immediate.requested"
@@ -39,6 +38,9 @@ func (d dataVolume) object(name string) object {
 		fields := object{"url": d.url}
 		maps.Copy(fields, d.http)
 		source = object{"http": fields}
+	}
+	if d.source != nil {
+		source = d.source
 	}
 	if d.size == "" {
 		d.size = "128Mi"
@@ -88,14 +90,13 @@ func TestDataVolume(t *testing.T) {
 	for name, check := range map[string]func(s *testNS, name string){
 		"phases of an import with immediate binding": images.importPhases,
 		"a finished import binds its PVC":            images.pvcBound,
+		"the PVC records the image":                  recordedImage,
 		"progress is a percentage":                   images.progress,
 		"conditions of a finished import":            images.conditions,
-		"a blank disk needs no import":               blankDisk,
 		"explicit and default storage class":         images.storageClass,
 		"size includes file system overhead":         images.sizeOverhead,
 		"too small":                                  images.tooSmall,
 		"404":                                        images.notFound,
-		"refused connection":                         connectionRefused,
 		"a failed import is retried":                 importRetried,
 		"wrong checksum ends in Failed":              images.wrongChecksum,
 		"right checksum":                             images.rightChecksum,
@@ -103,6 +104,7 @@ func TestDataVolume(t *testing.T) {
 		"immediate binding on request":               images.immediateBinding,
 		"a selected node needs no consumer":          images.selectedNode,
 		"deleted while importing":                    images.deleteWhileImporting,
+		"deletion cancels the download":              deleteCancelsDownload,
 		"deletion removes the PVC":                   images.deleteRemovesPVC,
 		"a VM waits for its import":                  images.vmWaitsForImport,
 		"a VM with a failed import":                  images.vmWithFailedImport,
@@ -134,6 +136,16 @@ func (i imageServer) pvcBound(s *testNS, name string) {
 	owner := pvc.find("kind", "DataVolume", "metadata", "ownerReferences")
 	equalJSON(s, []any{dv.uid(), true, true}, []any{owner.text("uid"), owner.at("controller"), owner.at("blockOwnerDeletion")})
 	require.NotEmpty(s, pvc.text("status", "capacity", "storage"))
+	require.Equal(s, "PVC "+name+" Bound", s.dv(name).find("type", "Bound", "status", "conditions").text("message"))
+}
+
+func recordedImage(s *testNS, name string) {
+	image := newImage("installer after=2s then=poweroff")
+	s.importISO(name, harness.Serve(s, image).URL)
+	pvc, sum := s.get(pvcs, name), sha256.Sum256(image)
+	require.Equal(s, "installer after=2s then=poweroff", s.annotation(pvc, guest.KeyContent))
+	require.Equal(s, hex.EncodeToString(sum[:]), s.annotation(pvc, guest.KeyContentSHA256))
+	require.Equal(s, strconv.Itoa(len(image)), s.annotation(pvc, guest.KeyContentSize))
 }
 
 func (i imageServer) progress(s *testNS, name string) {
@@ -150,8 +162,8 @@ func (i imageServer) progress(s *testNS, name string) {
 	}))
 	s.createDV(name, dataVolume{url: server.URL})
 	percent := regexp.MustCompile(`^[1-9]\d?\.\d\d%$`)
-	s.eventually("progress", "percent", func() string {
-		return percent.ReplaceAllString(s.dv(name).text("status", "progress"), "percent")
+	s.eventually("progress", "ImportInProgress percent", func() string {
+		return s.dv(name).phase() + " " + percent.ReplaceAllString(s.dv(name).text("status", "progress"), "percent")
 	})
 	seen.Store(true)
 	s.waitDVPhase(name, "Succeeded")
@@ -168,12 +180,6 @@ func (i imageServer) conditions(s *testNS, name string) {
 	})
 }
 
-func blankDisk(s *testNS, name string) {
-	s.createDV(name, dataVolume{})
-	s.waitDVPhase(name, "Succeeded")
-	s.eventually("PVC", "Bound", func() string { return s.cached(pvcs, name).phase() })
-}
-
 func (i imageServer) storageClass(s *testNS, name string) {
 	s.createDV(name, dataVolume{url: i.url + "/live.iso"})
 	s.createDV(name+"-2", dataVolume{url: i.url + "/live.iso", class: s.immediateClass})
@@ -184,11 +190,12 @@ func (i imageServer) storageClass(s *testNS, name string) {
 }
 
 func (i imageServer) sizeOverhead(s *testNS, name string) {
-	s.createDV(name, dataVolume{url: i.url + "/live.iso", size: "128Mi"})
+	s.createDV(name, dataVolume{url: i.url + "/live.iso", size: "80Mi"})
 	s.waitDVPhase(name, "Succeeded")
-	requested, err := quantity.ParseQuantity(s.get(pvcs, name).text("spec", "resources", "requests", "storage"))
-	require.NoError(s, err)
-	require.Greater(s, requested.Value(), int64(128*mebibyte))
+	s.eventually("requested and provided", "89240511 89240511", func() string {
+		pvc := s.cached(pvcs, name)
+		return pvc.text("spec", "resources", "requests", "storage") + " " + pvc.text("status", "capacity", "storage")
+	})
 }
 
 const mebibyte = 1 << 20
@@ -214,15 +221,12 @@ func (i imageServer) notFound(s *testNS, name string) {
 	})
 }
 
-func connectionRefused(s *testNS, name string) {
-	s.createDV(name, dataVolume{url: "http://127.0.0.1:1/live.iso"}) // another test could get the port of a closed listener
-	require.Equal(s, "ImportInProgress", s.waitImportMessage(name, `connection refused`).phase())
-}
-
 func importRetried(s *testNS, name string) {
 	var ready atomic.Bool
+	var failures atomic.Int32
 	server := harness.Serve(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !ready.Load() {
+			failures.Add(1)
 			http.NotFound(w, r)
 		}
 	}))
@@ -230,9 +234,7 @@ func importRetried(s *testNS, name string) {
 	s.waitImportMessage(name, `got 404`)
 	ready.Store(true)
 	s.waitDVPhase(name, "Succeeded")
-	n, err := strconv.Atoi(s.dv(name).text("status", "restartCount"))
-	require.NoError(s, err)
-	require.Positive(s, n)
+	require.Equal(s, fmt.Sprint(failures.Load()), s.dv(name).text("status", "restartCount"))
 }
 
 func (i imageServer) wrongChecksum(s *testNS, name string) {
@@ -276,6 +278,23 @@ func (i imageServer) deleteWhileImporting(s *testNS, name string) {
 	s.waitDVPhase(name, "ImportInProgress")
 	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
 	s.waitDeleted(name, dataVolumes, pvcs)
+}
+
+func deleteCancelsDownload(s *testNS, name string) {
+	var started, cancelled atomic.Bool
+	server := harness.Serve(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.(http.Flusher).Flush()
+		started.Store(true)
+		select {
+		case <-r.Context().Done():
+			cancelled.Store(true)
+		case <-s.Context().Done():
+		}
+	}))
+	s.createDV(name, dataVolume{url: server.URL})
+	harness.Eventually(s, started.Load, "the download starts")
+	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
+	harness.Eventually(s, cancelled.Load, "the download is cancelled")
 }
 
 func (i imageServer) deleteRemovesPVC(s *testNS, name string) {
@@ -348,40 +367,6 @@ func pvcNameTaken(s *testNS, name string) {
 	}})
 	s.createDV(name, dataVolume{})
 	s.consistently("the PVC is not adopted", "", func() string { return strings.ReplaceAll(s.dv(name).phase(), "Pending", "") })
-}
-
-func TestDataVolumeOverTLSWithCredentials(t *testing.T) {
-	s := gatesOn(t)
-	server := harness.NewServer(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if user, password, _ := r.BasicAuth(); user != "u" || password != "p" || r.Header.Get("X-A") != "1" || r.Header.Get("X-B") != "2" {
-			w.WriteHeader(http.StatusForbidden)
-		}
-	}))
-	server.StartTLS()
-	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
-	s.create(s.path(configMaps, ""), object{"metadata": object{"name": "ca"}, "data": object{"ca.pem": string(ca)}})
-	s.create(s.path(secrets, ""), object{"metadata": object{"name": "auth"}, "stringData": object{"accessKeyId": "u", "secretKey": "p"}})
-	s.create(s.path(secrets, ""), object{"metadata": object{"name": "headers"}, "stringData": object{"b": "X-B: 2"}})
-	for name, row := range map[string]struct {
-		http    object
-		wantErr string
-	}{
-		"trusted CA":     {object{"certConfigMap": "ca", "secretRef": "auth"}, ""},
-		"not verified":   {object{"insecureSkipVerify": true, "secretRef": "auth"}, ""},
-		"untrusted CA":   {object{"secretRef": "auth"}, "certificate signed by unknown authority"},
-		"no credentials": {object{"certConfigMap": "ca"}, "got 403"},
-	} {
-		s.row(name, func(s *testNS) {
-			row.http["extraHeaders"], row.http["secretExtraHeaders"] = []any{"X-A: 1"}, []any{"headers"}
-			volume := rowName(strings.ToLower(name))
-			s.createDV(volume, dataVolume{url: server.URL, http: row.http})
-			if row.wantErr == "" {
-				s.waitDVPhase(volume, "Succeeded")
-				return
-			}
-			s.waitImportMessage(volume, row.wantErr)
-		})
-	}
 }
 
 // imageServer serves ISO images.

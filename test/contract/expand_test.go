@@ -114,9 +114,10 @@ func TestInformation(t *testing.T) {
 		s.eventually("agent", "True", func() string { return s.vmi("informed").condition("AgentConnected") })
 		resp := s.request(http.MethodGet, s.subresourcePath(vmis, "informed", "guestosinfo"), nil)
 		require.Equal(s, "200", s.normalize(resp, "informed"))
-		require.NotEmpty(s, resp.body.text("hostname"))
+		require.Equal(s, "informed", resp.body.text("hostname"))
 		require.NotEmpty(s, resp.body.text("os", "name"))
 		s.eventually("in the status too", resp.body.text("os", "name"), func() string { return s.vmi("informed").text("status", "guestOSInfo", "name") })
+		require.NotEmpty(s, s.vmi("informed").text("status", "guestOSInfo", "prettyName"))
 	})
 	s.row("guestosinfo without an agent", func(s *testNS) {
 		s.createVM("mute", vmSpec{behaviour: map[string]string{guest.KeyAgent: "false"}})
@@ -134,6 +135,31 @@ func TestInformation(t *testing.T) {
 		s.eventually("interface", "02:00:00:00:00:01", func() string {
 			return s.vmi("wired").find("name", "default", "status", "interfaces").text("mac")
 		})
+	})
+	s.row("a MAC address that is not set changes with each start", func(s *testNS) {
+		s.createVM("random", vmSpec{})
+		var first, current object
+		waitNewAddresses := func() {
+			s.eventually("a new MAC address and an IP address", "true true", func() string {
+				current = s.vmi("random").find("name", "default", "status", "interfaces")
+				return fmt.Sprint(current.text("mac") != first.text("mac"), current.text("ipAddress") != "")
+			})
+		}
+		waitNewAddresses()
+		first = current
+		require.Equal(s, "202", s.callVerb("random", "restart grace 0"))
+		waitNewAddresses()
+	})
+	s.row("a partial CPU topology, the machine type and the disk target", func(s *testNS) {
+		s.createVM("large", vmSpec{edit: func(spec object) {
+			spec.at("template", "spec", "domain").(map[string]any)["cpu"] = object{"sockets": 2, "cores": 4}
+		}})
+		s.waitRunning("large")
+		s.eventually("status", `{"cores":4,"sockets":2} vda`, func() string {
+			vmi := s.vmi("large")
+			return vmi.text("status", "currentCPUTopology") + " " + vmi.find("name", "root", "status", "volumeStatus").text("target")
+		})
+		require.NotEmpty(s, s.vmi("large").text("status", "machine", "type"))
 	})
 	s.row("CPU topology and memory of a running VM", func(s *testNS) {
 		s.createVM("sized", vmSpec{})

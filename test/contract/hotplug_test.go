@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,6 +17,9 @@ func TestHotplug(t *testing.T) {
 	i := startImageServer(t)
 	for name, check := range map[string]func(s *testNS, name string){
 		"insert into an empty tray, eject, insert another": i.insertAndEject,
+		"media is exchanged in one update":                 i.exchange,
+		"deleted media stays until it is ejected":          i.deletedMedia,
+		"a stop releases the media of a locked tray":       i.lockedTrayStopped,
 		"phases of an insert":                              i.insertPhases,
 		"an insert waits for its import":                   i.insertWaits,
 		"an insert binds a WaitForFirstConsumer PVC":       i.insertBinds,
@@ -99,6 +103,53 @@ func (i imageServer) insertAndEject(s *testNS, name string) {
 	require.Empty(s, s.get(vms, name).condition("RestartRequired"))
 }
 
+// rebootInto reboots the guest and waits until it runs a program.
+func (s *testNS) rebootInto(name string, program guest.ContentKind) {
+	s.Helper()
+	boots := s.annotation(s.vmi(name), guest.KeyBoots)
+	s.annotateVMI(name, guest.KeyDo, "reboot")
+	s.eventually("the next boot", "true "+string(program), func() string {
+		vmi := s.vmi(name)
+		first, _, _ := strings.Cut(s.annotation(vmi, guest.KeyProgram), " ")
+		return fmt.Sprint(s.annotation(vmi, guest.KeyBoots) != boots, " ", first)
+	})
+}
+
+// The second volume is bound only when the VMI becomes its first consumer.
+func (i imageServer) exchange(s *testNS, name string) {
+	s.importISO(name, i.url+"/live.iso")
+	s.createDV(name+"-2", dataVolume{url: i.url + "/installer-stay.iso", class: s.wffcClass})
+	s.createVM(name, vmSpec{cd: emptyTray, cdFirst: true})
+	before := s.waitRunning(name)
+	for _, disc := range []string{name, name + "-2"} {
+		s.merge(vms, name, mediaPatch(disc))
+		s.eventually("inserted", "Ready "+disc, func() string {
+			status := s.vmi(name).find("name", "cd", "status", "volumeStatus")
+			return status.text("phase") + " " + status.text("persistentVolumeClaimInfo", "claimName")
+		})
+		s.waitPodCount(before, attachmentPod, 1)
+	}
+	s.rebootInto(name, guest.Installer)
+	require.Equal(s, before.uid(), s.vmi(name).uid())
+	require.Empty(s, s.get(vms, name).condition("RestartRequired"))
+}
+
+func (i imageServer) deletedMedia(s *testNS, name string) {
+	s.importISO(name, i.url+"/live.iso")
+	s.createVM(name, vmSpec{cd: name, cdFirst: true})
+	before := s.waitRunning(name)
+	s.eventually("inserted", "Ready", func() string { return s.mediaPhase(name) })
+	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
+	s.consistently("the PVC is terminating", "true", func() string { return fmt.Sprint(s.cached(pvcs, name).isTerminating()) })
+	s.merge(vms, name, mediaPatch(emptyTray))
+	s.eventually("ejected", "", func() string { return s.mediaPhase(name) })
+	s.waitDeleted(name, pvcs)
+	s.waitPodCount(before, attachmentPod, 0)
+	require.NotNil(s, s.vmi(name).find("name", "cd", "spec", "domain", "devices", "disks"), "the drive stays")
+	s.rebootInto(name, guest.OS)
+	require.Equal(s, before.uid(), s.vmi(name).uid())
+}
+
 // Not every phase is guaranteed to appear in the watch.
 func (i imageServer) insertPhases(s *testNS, name string) {
 	s.importISO(name, i.url+"/live.iso")
@@ -137,16 +188,31 @@ func (i imageServer) insertBinds(s *testNS, name string) {
 	s.eventually("inserted", "Ready", func() string { return s.mediaPhase(name) })
 }
 
-func (i imageServer) lockedTray(s *testNS, name string) {
+// ejectFromLockedTray starts a VM whose guest holds the tray, and requests an eject.
+func (i imageServer) ejectFromLockedTray(s *testNS, name string) {
 	s.importISO(name, i.url+"/live.iso")
-	s.createVM(name, vmSpec{cd: name, behaviour: map[string]string{guest.KeyTrayLocked: "true"}})
+	s.createVM(name, vmSpec{cd: name, cdFirst: true, behaviour: map[string]string{guest.KeyTrayLocked: "true"}})
 	s.waitRunning(name)
 	s.eventually("inserted", "Ready", func() string { return s.mediaPhase(name) })
 	s.merge(vms, name, mediaPatch(emptyTray))
 	s.eventually("removed from the VMI spec", "", func() string { return mediaName(s.vmi(name)) })
 	s.consistently("still attached", "Ready", func() string { return s.mediaPhase(name) })
+}
+
+func (i imageServer) lockedTray(s *testNS, name string) {
+	i.ejectFromLockedTray(s, name)
+	s.rebootInto(name, guest.Live)
+	require.Equal(s, "Ready", s.mediaPhase(name))
 	s.unannotateVMI(name, guest.KeyTrayLocked)
 	s.eventually("ejected", "", func() string { return s.mediaPhase(name) })
+}
+
+func (i imageServer) lockedTrayStopped(s *testNS, name string) {
+	i.ejectFromLockedTray(s, name)
+	require.Equal(s, 200, s.remove(dataVolumes, name, nil).code)
+	s.consistently("the PVC is terminating", "true", func() string { return fmt.Sprint(s.cached(pvcs, name).isTerminating()) })
+	require.Equal(s, "202", s.callVerb(name, "stop"))
+	s.waitDeleted(name, pvcs)
 }
 
 func (i imageServer) bootsFromTray(s *testNS, name string) {
@@ -215,6 +281,8 @@ func (i imageServer) plainInsert(s *testNS, name string) {
 	s.merge(vms, name, patch)
 	s.eventually("RestartRequired", "True", func() string { return s.vm(name).condition("RestartRequired") })
 	require.Empty(s, mediaName(s.get(vmis, name)))
+	s.merge(vms, name, mediaPatch(emptyTray))
+	s.eventually("cleared", "", func() string { return s.vm(name).condition("RestartRequired") })
 }
 
 func (i imageServer) insertedWhileOff(s *testNS, name string) {
@@ -264,6 +332,8 @@ func TestRestartRequired(t *testing.T) {
 		s.eventually("RestartRequired", "True", func() string { return s.vm("back").condition("RestartRequired") })
 		s.merge(vms, "back", order(1))
 		s.eventually("cleared", "", func() string { return s.vm("back").condition("RestartRequired") })
+		s.merge(vms, "back", order(3))
+		s.eventually("set again", "True", func() string { return s.vm("back").condition("RestartRequired") })
 	})
 	s.row("cleared by a restart, which applies the change", func(s *testNS) {
 		s.createVM("taken", vmSpec{})

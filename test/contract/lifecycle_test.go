@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,36 +18,37 @@ import (
 func TestLifecycle(t *testing.T) {
 	s := gatesOn(t)
 	for name, check := range map[string]func(s *testNS, name string){
-		"VMI phases":                                        vmiPhases,
-		"VM printable statuses":                             printableStatuses,
-		"conditions of a running VM":                        conditionsRunning,
-		"conditions of a stopped VM":                        conditionsOff,
-		"each VMI renews the time of the Ready condition":   readyRenewed,
-		"conditions of a paused VM":                         conditionsPaused,
-		"a VM is annotated with observed API versions":      apiVersions,
-		"a new VM gets a firmware UUID":                     firmwareUUID,
-		"a VMI gets defaults":                               vmiDefaults,
-		"a VMI records the VM generation":                   vmiGeneration,
-		"a VMI has a ControllerRevision":                    startRevision,
-		"a VMI is owned by its VM":                          vmiOwner,
-		"creating a VMI records an Event on the VM":         createdEvent,
-		"start and stop update spec.running":                runningField,
-		"a stop waits for the guest to shut down":           slowShutdown,
-		"ignored ACPI is killed after the grace period":     killedAfterGrace,
-		"grace period 0 kills immediately and succeeds":     killedImmediately,
-		"the default grace period is 30 seconds":            defaultGrace,
-		"a failed start is counted and retried":             startFailure,
-		"a stop clears the start failure":                   startFailureCleared,
-		"unschedulable VM":                                  unschedulable,
-		"a VMI waits for a missing DataVolume":              missingVolume,
-		"reset while paused takes effect on unpause":        resetWhilePaused,
-		"firmware with nothing to boot ignores ACPI":        nothingToBoot,
-		"a deleted VMI is replaced":                         deletedVMI,
-		"Halted deletes the VMI":                            runStrategyPatched,
-		"Halted to Always while stopping creates a new VMI": strategyBackAndForth,
-		"a killed launcher pod is a failure":                launcherKilled,
-		"a forced restart does not wait for the guest":      forcedRestart,
-		"a deleted VM is Terminating until its guest stops": terminatingVM,
+		"VMI phases":                                         vmiPhases,
+		"VM printable statuses":                              printableStatuses,
+		"conditions of a running VM":                         conditionsRunning,
+		"conditions of a stopped VM":                         conditionsOff,
+		"each VMI renews the time of the Ready condition":    readyRenewed,
+		"conditions of a paused VM":                          conditionsPaused,
+		"a VM is annotated with observed API versions":       apiVersions,
+		"a new VM gets a firmware UUID and a machine type":   firmwareUUID,
+		"a VMI gets defaults":                                vmiDefaults,
+		"a VMI records the VM generation":                    vmiGeneration,
+		"a VMI has a ControllerRevision":                     startRevision,
+		"observedGeneration and the revision follow the VMI": observedGeneration,
+		"a VMI is owned by its VM":                           vmiOwner,
+		"creating a VMI records an Event on the VM":          createdEvent,
+		"start and stop update spec.running":                 runningField,
+		"a stop waits for the guest to shut down":            slowShutdown,
+		"ignored ACPI is killed after the grace period":      killedAfterGrace,
+		"grace period 0 kills immediately and succeeds":      killedImmediately,
+		"the default grace period is 30 seconds":             defaultGrace,
+		"a failed start is counted and retried":              startFailure,
+		"a stop clears the start failure":                    startFailureCleared,
+		"an unschedulable VM waits for a node":               unschedulable,
+		"a VMI waits for a missing DataVolume":               missingVolume,
+		"reset while paused takes effect on unpause":         resetWhilePaused,
+		"firmware with nothing to boot ignores ACPI":         nothingToBoot,
+		"a deleted VMI is replaced":                          deletedVMI,
+		"Halted deletes the VMI":                             runStrategyPatched,
+		"Halted to Always while stopping creates a new VMI":  strategyBackAndForth,
+		"a killed launcher pod is a failure":                 launcherKilled,
+		"a forced restart does not wait for the guest":       forcedRestart,
+		"a deleted VM is Terminating until its guest stops":  terminatingVM,
 	} {
 		s.row(name, func(s *testNS) { check(s, rowName(name)) })
 	}
@@ -71,6 +73,12 @@ func vmiPhases(s *testNS, name string) {
 		seen = seen[1:]
 	}
 	require.Equal(s, []string{"Pending", "Scheduling", "Scheduled", "Running"}, seen)
+	vmi := s.vmi(name)
+	var recorded []string
+	for _, transition := range vmi.list("status", "phaseTransitionTimestamps") {
+		recorded = append(recorded, transition.text("phase"))
+	}
+	require.Equal(s, seen, recorded)
 	require.Equal(s, "202", s.callVerb(name, "stop"))
 	seen = w.collect("DELETED", func(e event) string {
 		if e.Type == "DELETED" {
@@ -79,6 +87,7 @@ func vmiPhases(s *testNS, name string) {
 		return e.Object.phase()
 	})
 	require.Equal(s, []string{"Running", "Succeeded", "DELETED"}, seen)
+	s.waitPodCount(vmi, launcherPod, 0)
 }
 
 func printableStatuses(s *testNS, name string) {
@@ -155,7 +164,8 @@ func conditionsPaused(s *testNS, name string) {
 		return c.text("status") + " " + c.text("reason")
 	})
 	s.eventually("VM paused", "True", func() string { return s.vm(name).condition("Paused") })
-	s.eventually("VMI and VM are not ready", "False False", func() string { return s.vmi(name).condition("Ready") + " " + s.vm(name).condition("Ready") })
+	s.eventually("VMI is not ready", "False ReadinessGatesNotReady", func() string { return s.vmi(name).conditionWithReason("Ready") })
+	s.eventually("VM is not ready", "False", func() string { return s.vm(name).condition("Ready") })
 	require.Equal(s, "200", s.callVerb(name, "unpause"))
 	s.eventually("ready again", "True", func() string { return s.vm(name).condition("Ready") })
 	s.eventually("Paused is cleared", "", func() string { return s.vmi(name).condition("Paused") + s.vm(name).condition("Paused") })
@@ -173,6 +183,7 @@ func firmwareUUID(s *testNS, name string) {
 	created := s.createVM(name, vmSpec{strategy: "Halted"})
 	require.Regexp(s, `^[0-9a-f]{8}-[0-9a-f-]{27}$`, created.text("spec", "template", "spec", "domain", "firmware", "uuid"))
 	require.NotEqual(s, created.uid(), created.text("spec", "template", "spec", "domain", "firmware", "uuid"))
+	require.Equal(s, "q35", created.text("spec", "template", "spec", "domain", "machine", "type"))
 }
 
 func vmiDefaults(s *testNS, name string) {
@@ -202,11 +213,43 @@ func vmiGeneration(s *testNS, name string) {
 
 func startRevision(s *testNS, name string) {
 	vm := s.createVM(name, vmSpec{})
-	s.waitRunning(name)
-	resp := s.request(http.MethodGet, s.path(controllerRevisions, "revision-start-vm-"+vm.uid()+"-1"), nil)
+	revision := s.waitRunning(name).text("status", "virtualMachineRevisionName")
+	require.Equal(s, "revision-start-vm-"+vm.uid()+"-1", revision)
+	resp := s.request(http.MethodGet, s.path(controllerRevisions, revision), nil)
 	require.Equal(s, http.StatusOK, resp.code, resp)
+	require.Equal(s, "Always", resp.body.text("data", "spec", "runStrategy"))
 	require.Equal(s, "64Mi", resp.body.text("data", "spec", "template", "spec", "domain", "memory", "guest"))
 	require.Equal(s, vm.uid(), resp.body.find("kind", "VirtualMachine", "metadata", "ownerReferences").text("uid"))
+}
+
+func observedGeneration(s *testNS, name string) {
+	vm := s.createVM(name, vmSpec{})
+	firstRevision := s.waitRunning(name).text("status", "virtualMachineRevisionName")
+	generations := func() string {
+		return s.vm(name).text("status", "desiredGeneration") + " " + s.vm(name).text("status", "observedGeneration")
+	}
+	s.merge(vms, name, object{"spec": object{"runStrategy": "RerunOnFailure"}})
+	s.eventually("the template is unchanged", "2 2", generations)
+	s.merge(vms, name, templatePatch(object{"spec": object{"terminationGracePeriodSeconds": 7}}))
+	s.consistently("the template has changed", "3 2", generations)
+	require.Equal(s, "202", s.callVerb(name, "restart grace 0"))
+	s.eventually("the next VMI has the template", "3 3", generations)
+	require.NotNil(s, s.get(controllerRevisions, s.waitRunning(name).text("status", "virtualMachineRevisionName")))
+	require.Nil(s, s.get(controllerRevisions, firstRevision))
+	s.eventually("Events", "2 created, 1 deleted", func() string {
+		return fmt.Sprintf("%d created, %d deleted", s.countEvents(vm, "SuccessfulCreate"), s.countEvents(vm, "SuccessfulDelete"))
+	})
+}
+
+// countEvents includes the repetitions that a recorder has merged into one Event.
+func (s *testNS) countEvents(involved object, reason string) (total int) {
+	for _, e := range s.cachedList(events) {
+		if e.text("involvedObject", "uid") == involved.uid() && e.text("reason") == reason {
+			count, _ := strconv.Atoi(e.text("count")) // 0 if it is absent
+			total += max(count, 1)
+		}
+	}
+	return total
 }
 
 func vmiOwner(s *testNS, name string) {
@@ -219,21 +262,6 @@ func vmiOwner(s *testNS, name string) {
 	require.Equal(s, "master", pod.text("metadata", "labels", "role"))
 	require.Equal(s, "virt-launcher", pod.text("metadata", "labels", "kubevirt.io"))
 	require.Equal(s, vmi.uid(), pod.text("metadata", "labels", "kubevirt.io/created-by"))
-}
-
-// launcher waits for a VMI's virt-launcher pod and returns it.
-func (s *testNS) launcher(vmi object) object {
-	s.Helper()
-	var found object
-	s.eventually("launcher pod", "true", func() string {
-		for _, pod := range s.cachedList(pods) {
-			if pod.find("uid", vmi.uid(), "metadata", "ownerReferences") != nil && pod.text("metadata", "labels", "kubevirt.io") == "virt-launcher" {
-				found = pod
-			}
-		}
-		return fmt.Sprint(found != nil)
-	})
-	return found
 }
 
 func createdEvent(s *testNS, name string) {
@@ -276,15 +304,16 @@ func slowShutdown(s *testNS, name string) {
 	require.GreaterOrEqual(s, time.Since(start), time.Second)
 }
 
-// waitFinalPhase waits until the watched VMI is deleted and returns its last phase.
+// waitFinalPhase waits until the watched VMI and its launcher pod are deleted, and returns the VMI's last phase.
 func waitFinalPhase(w *stream) string {
 	w.s.Helper()
-	phase := ""
+	var vmi object
 	w.collect("DELETED", func(e event) string {
-		phase = e.Object.phase()
+		vmi = e.Object
 		return e.Type
 	})
-	return phase
+	w.s.waitPodCount(vmi, launcherPod, 0)
+	return vmi.phase()
 }
 
 func killedAfterGrace(s *testNS, name string) {
@@ -340,12 +369,24 @@ func startFailureCleared(s *testNS, name string) {
 }
 
 func unschedulable(s *testNS, name string) {
-	s.createVM(name, vmSpec{extraSpec: object{"nodeSelector": object{"kubernetes.io/hostname": "nowhere"}}})
+	label := "contract.invalid/" + s.name
+	s.createVM(name, vmSpec{extraSpec: object{"nodeSelector": object{label: "true"}}})
 	s.waitStatus(name, "ErrorUnschedulable")
 	s.eventually("VMI", "Scheduling False Unschedulable", func() string {
-		c := s.vmi(name).find("type", "PodScheduled", "status", "conditions")
-		return s.vmi(name).phase() + " " + c.text("status") + " " + c.text("reason")
+		return s.vmi(name).phase() + " " + s.vmi(name).conditionWithReason("PodScheduled")
 	})
+	require.Equal(s, "Pending", s.launcher(s.vmi(name)).phase())
+
+	s.createVM(name+"-2", vmSpec{})
+	node := s.waitRunning(name+"-2").text("status", "nodeName") // one that admits VMs
+	setLabel := func(value any) {
+		resp := s.patch(mergePatch, nodes.clusterPath(node), object{"metadata": object{"labels": object{label: value}}})
+		require.Equal(s, "200", resp.String())
+	}
+	setLabel("true")
+	defer setLabel(nil)
+	require.Equal(s, node, s.waitRunning(name).text("status", "nodeName"))
+	s.eventually("PodScheduled is cleared", "", func() string { return s.vmi(name).condition("PodScheduled") })
 }
 
 func missingVolume(s *testNS, name string) {
@@ -366,6 +407,7 @@ func resetWhilePaused(s *testNS, name string) {
 	s.eventually("booted again", "Always, Running; same VMI, booted again", func() string {
 		return describe(s, name, vmSnapshot{"Always", before.uid(), s.annotation(before, guest.KeyBoots)})
 	})
+	s.eventually("ready", "true", func() string { return s.vm(name).text("status", "ready") })
 }
 
 func nothingToBoot(s *testNS, name string) {

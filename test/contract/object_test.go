@@ -64,6 +64,12 @@ func (o object) condition(kind string) string {
 	return o.find("type", kind, "status", "conditions").text("status")
 }
 
+// conditionWithReason returns a condition's status and reason, such as "False Unschedulable".
+func (o object) conditionWithReason(kind string) string {
+	c := o.find("type", kind, "status", "conditions")
+	return c.text("status") + " " + c.text("reason")
+}
+
 func (o object) deepCopy() object {
 	raw, err := json.Marshal(o)
 	if err != nil {

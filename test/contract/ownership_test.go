@@ -163,8 +163,11 @@ func noNewFinalizer(s *testNS, name string) {
 func updateWhileTerminating(s *testNS, name string) {
 	s.create(s.path(secrets, ""), object{"metadata": object{"name": name, "finalizers": []any{testFinalizer}}})
 	require.Equal(s, 200, s.remove(secrets, name, nil).code)
-	require.Equal(s, "b", s.merge(secrets, name, object{"metadata": object{"labels": object{"a": "b"}}}).text("metadata", "labels", "a"))
-	s.merge(secrets, name, object{"metadata": object{"finalizers": nil}})
+	secret := s.merge(secrets, name, object{"metadata": object{"labels": object{"a": "b"}}})
+	require.Equal(s, "b", secret.text("metadata", "labels", "a"))
+	delete(meta(secret), "finalizers")
+	require.Equal(s, "200", s.request(http.MethodPut, s.path(secrets, name), secret).String())
+	require.Nil(s, s.get(secrets, name))
 }
 
 func deletedTwice(s *testNS, name string) {
@@ -189,6 +192,7 @@ func sameName(s *testNS, name string) {
 func vmFinalizer(s *testNS, name string) {
 	s.createVM(name, vmSpec{strategy: "Halted"})
 	s.eventually("finalizer", `["kubevirt.io/virtualMachineControllerFinalize"]`, func() string { return s.vm(name).text("metadata", "finalizers") })
+	require.Equal(s, "1", s.vm(name).text("metadata", "generation"))
 }
 
 func pvcInUse(s *testNS, name string) {

@@ -75,6 +75,13 @@ func TestPatch(t *testing.T) {
 		resp := s.patch(mergePatch, s.path(vms, "none"), object{})
 		require.Equal(s, `404 NotFound: virtualmachines.kubevirt.io "NAME" not found`, s.normalize(resp, "none"))
 	})
+	s.row("a start request by the status subresource", func(s *testNS) {
+		s.createVM("requested", vmSpec{strategy: "Manual"})
+		s.waitSettled("requested")
+		request := []any{object{"op": "add", "path": "/status/stateChangeRequests", "value": []any{object{"action": "Start"}}}}
+		require.Equal(s, "200", s.patch(jsonPatch, s.path(vms, "requested")+"/status", request).String())
+		s.waitRunning("requested")
+	})
 	s.row("generation counts changes of the spec", func(s *testNS) {
 		s.createVM("counted", vmSpec{strategy: "Halted"})
 		require.Equal(s, "1", s.get(vms, "counted").text("metadata", "generation"))
@@ -137,6 +144,30 @@ func TestUpdate(t *testing.T) {
 			require.Equal(s, row.want, maskUIDAndVersion(s.normalize(s.request(http.MethodPut, s.path(vms, vm), o), vm), s.vm(vm)))
 		})
 	}
+	for name, row := range map[string]struct{ subresource, want string }{
+		"of the VM ignores its status":   {"", "generation 2, hostname a, Stopped"},
+		"of the status ignores the spec": {"/status", "generation 1, hostname , Paused"},
+	} {
+		s.row(name, func(s *testNS) {
+			vm := rowName(name)
+			s.createVM(vm, vmSpec{strategy: "Halted"})
+			s.waitSettled(vm)
+			o := s.get(vms, vm)
+			o.at("spec", "template", "spec").(map[string]any)["hostname"] = "a"
+			o.at("status").(map[string]any)["printableStatus"] = "Paused"
+			resp := s.request(http.MethodPut, s.path(vms, vm)+row.subresource, o)
+			got := fmt.Sprintf("generation %s, hostname %s, %s", resp.body.text("metadata", "generation"),
+				resp.body.text("spec", "template", "spec", "hostname"), resp.body.text("status", "printableStatus"))
+			require.Equal(s, row.want, got, resp)
+		})
+	}
+	s.row("that changes nothing keeps the resourceVersion", func(s *testNS) {
+		s.createVM("same", vmSpec{strategy: "Halted"})
+		s.waitSettled("same")
+		o := s.get(vms, "same")
+		resp := s.request(http.MethodPut, s.path(vms, "same"), o)
+		require.Equal(s, o.version(), resp.body.version(), resp)
+	})
 	s.row("of a built-in kind without a version", func(s *testNS) {
 		s.create(s.path(configMaps, ""), object{"metadata": object{"name": "bold"}, "data": object{"a": "b"}})
 		require.Equal(s, "200", s.request(http.MethodPut, s.path(configMaps, "bold"), object{"metadata": object{"name": "bold"}, "data": object{"a": "c"}}).String())
@@ -186,6 +217,12 @@ func TestCreate(t *testing.T) {
 			require.Equal(s, row.want, s.normalize(s.request(http.MethodPost, row.path(s), row.body), "none"))
 		})
 	}
+	s.row("the server chooses the name, the UID and the time", func(s *testNS) {
+		created := s.create(s.path(secrets, ""), secret(object{"generateName": "chosen-", "uid": "mine"}))
+		require.Regexp(s, `^chosen-.+`, created.name())
+		require.NotContains(s, []string{"", "mine"}, created.uid())
+		require.NotEmpty(s, created.text("metadata", "creationTimestamp"))
+	})
 	s.row("a name that is taken", func(s *testNS) {
 		s.create(s.path(secrets, ""), secret(object{"name": "taken"}))
 		require.Equal(s, `409 AlreadyExists: secrets "NAME" already exists`, s.normalize(s.request(http.MethodPost, s.path(secrets, ""), secret(object{"name": "taken"})), "taken"))
@@ -282,9 +319,16 @@ func TestPruning(t *testing.T) {
 	})
 	s.row("unknown fields of a merge patch are dropped", func(s *testNS) {
 		s.createVM("pruned", vmSpec{strategy: "Halted"})
-		resp := s.patch(mergePatch, s.path(vms, "pruned"), object{"spec": object{"novelty": true}})
-		require.Equal(s, "200", resp.String())
-		require.Empty(s, resp.body.text("spec", "novelty"))
+		for _, query := range []string{"", "?fieldValidation=Ignore"} {
+			resp := s.patch(mergePatch, s.path(vms, "pruned")+query, object{"spec": object{"novelty": true}})
+			require.Equal(s, "200", resp.String())
+			require.Empty(s, resp.body.text("spec", "novelty"))
+		}
+	})
+	s.row("unknown fields of a merge patch are rejected", func(s *testNS) {
+		s.createVM("strict", vmSpec{strategy: "Halted"})
+		resp := s.patch(mergePatch, s.path(vms, "strict")+"?fieldValidation=Strict", object{"spec": object{"novelty": true}})
+		require.Regexp(s, `^422 Invalid:  "" is invalid: patch: Invalid value: ".*": strict decoding error: unknown field "spec.novelty"$`, resp.String())
 	})
 	s.row("unknown fields of a DataVolume are dropped", func(s *testNS) {
 		resp := s.request(http.MethodPost, s.path(dataVolumes, ""), dataVolume{url: "http://127.0.0.1:1/", http: object{"novelty": "x"}}.object("odd"))
@@ -337,6 +381,15 @@ func TestDelete(t *testing.T) {
 		remaining := s.request(http.MethodGet, s.path(secrets, "")+"?labelSelector=group", nil).body.list("items")
 		require.Len(s, remaining, 1)
 		require.Equal(s, "many-1", remaining[0].name())
+	})
+	s.row("a collection by a name, with its dependents", func(s *testNS) {
+		owner := s.create(s.path(configMaps, ""), object{"metadata": object{"name": "selected"}})
+		s.create(s.path(configMaps, ""), object{"metadata": object{"name": "other"}})
+		reference := object{"apiVersion": "v1", "kind": "ConfigMap", "name": owner.name(), "uid": owner.uid()}
+		s.create(s.path(secrets, ""), object{"metadata": object{"name": "selected", "ownerReferences": []any{reference}}})
+		require.Equal(s, 200, s.request(http.MethodDelete, s.path(configMaps, "")+"?"+byName("selected").Encode(), nil).code)
+		s.waitDeleted("selected", configMaps, secrets)
+		require.NotNil(s, s.get(configMaps, "other"))
 	})
 }
 

@@ -55,6 +55,7 @@ var terminateRows = []rebootRow{
 	{"Terminate", "Always", "shutdown", newVMI, "Succeeded"},
 	{"Terminate", "Always", "crash", newVMI, "Failed"},
 	{"Reboot", "Always", "reboot", bootedAgain, ""},
+	{"Reboot", "Manual", "reboot", bootedAgain, ""},
 	{"Reboot", "Always", "reset", bootedAgain, ""},
 }
 

@@ -2,11 +2,13 @@ package contract
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -46,9 +48,16 @@ func TestAdmittedTemplate(t *testing.T) {
 			s.waitStatus(rowName(name), "ErrorPvcNotFound")
 		})
 	}
-	s.row("missing hotpluggable media keeps the VMI Scheduled", func(s *testNS) {
-		s.createVM("no-media", vmSpec{cd: "absent"})
-		s.consistently("waiting", "Scheduled", func() string { return s.vmi("no-media").phase() })
+	s.row("missing hotpluggable media keeps the VMI Scheduled until it appears", func(s *testNS) {
+		s.createVM("no-media", vmSpec{cd: "late", cdFirst: true})
+		s.consistently("waiting", "Scheduled Pending", func() string { return s.vmi("no-media").phase() + " " + s.mediaPhase("no-media") })
+		s.createDV("late", dataVolume{url: harness.ServeImage(s, "live")})
+		vmi := s.waitRunning("no-media")
+		require.Equal(s, "cd", s.annotation(vmi, guest.KeyBootedFrom))
+		s.eventually("in the tray", "Ready", func() string { return s.mediaPhase("no-media") })
+		s.waitPodCount(vmi, attachmentPod, 1)
+		require.Equal(s, "202", s.callVerb("no-media", "stop"))
+		s.waitPodCount(vmi, attachmentPod, 0)
 	})
 	s.row("a new annotation requires no restart and does not reach the VMI", func(s *testNS) {
 		s.createVM("noted", vmSpec{})
@@ -64,15 +73,20 @@ func TestAdmittedTemplate(t *testing.T) {
 	})
 }
 
-// TestGateDisabledLater changes the whole cluster, so it is not parallel.
-func TestGateDisabledLater(t *testing.T) {
+// wholeCluster is like gatesOn for a test that changes the whole cluster, so it is not parallel.
+func wholeCluster(t *testing.T) *testNS {
+	t.Helper()
 	b := requireBackend(t, withGates)
 	if !b.ephemeral {
 		t.Skip("it would disturb other users of this lab")
 	}
-	s := newNamespace(t, b)
-	for _, name := range []string{"vm", "vmi", "restarted"} {
-		s.createVM(name, vmSpec{cd: emptyTray})
+	return newNamespace(t, b)
+}
+
+func TestGateDisabledLater(t *testing.T) {
+	s := wholeCluster(t)
+	for _, name := range []string{"vm", "vmi", "restarted", "inserted"} {
+		s.createVM(name, vmSpec{cd: emptyTray, cdFirst: true})
 		s.waitRunning(name)
 	}
 	hotplug := []string{"DeclarativeHotplugVolumes"}
@@ -80,6 +94,7 @@ func TestGateDisabledLater(t *testing.T) {
 	s.setGates(nil, hotplug, false)
 	s.setGates(hotplug, hotplug, true) // a gate in both lists is on
 	s.setGates(nil, hotplug, false)
+	s.row("new media waits for the next VMI", func(s *testNS) { insertWithoutHotplug(s, "inserted") })
 	s.row("an empty tray in the template blocks a stop", func(s *testNS) {
 		require.Equal(s, deniedWrapped+"DeclarativeHotplugVolumes feature gate not enabled, cannot define an empty CD-ROM disk", s.callVerb("vm", "stop"))
 	})
@@ -94,6 +109,31 @@ func TestGateDisabledLater(t *testing.T) {
 		s.merge(vms, "restarted", withoutTray)
 		want := map[string]string{"1.8": "202", "1.9": denied}[harness.KubeVirtRelease()]
 		require.Equal(s, want, s.callVerb("restarted", "restart grace 0"))
+	})
+}
+
+func TestHotplugVolumesGate(t *testing.T) {
+	s := wholeCluster(t)
+	s.createVM("vm", vmSpec{cd: emptyTray, cdFirst: true})
+	s.waitRunning("vm")
+	hotplug := []string{"DeclarativeHotplugVolumes"}
+	t.Cleanup(func() { s.setGates(hotplug, nil, true) })
+	s.setGates(nil, hotplug, false) // so that admission shows when the next change has arrived
+	s.setGates([]string{"DeclarativeHotplugVolumes", "HotplugVolumes"}, nil, true)
+	s.row("it takes precedence over declarative hotplug", func(s *testNS) { insertWithoutHotplug(s, "vm") })
+}
+
+// insertWithoutHotplug fills the empty tray of a running VM, and requires that only its next VMI gets the media.
+func insertWithoutHotplug(s *testNS, name string) {
+	s.importISO(name, harness.ServeImage(s, "live"))
+	before := s.vmi(name)
+	generation := s.merge(vms, name, mediaPatch(name)).text("metadata", "generation")
+	s.eventually("seen", generation, func() string { return s.vm(name).text("status", "desiredGeneration") })
+	s.consistently("not in the VMI", "", func() string { return mediaName(s.vmi(name)) + s.mediaPhase(name) })
+	require.Equal(s, "202", s.callVerb(name, "restart"))
+	s.eventually("the next VMI boots it", "true cd", func() string {
+		current := s.vmi(name)
+		return fmt.Sprint(current.uid() != before.uid()) + " " + s.annotation(current, guest.KeyBootedFrom)
 	})
 }
 

@@ -53,6 +53,7 @@ func TestWatch(t *testing.T) {
 		"no bookmark unless requested":                   watchNoBookmark,
 		"a version too old":                              watchTooOld,
 		"objects enter and leave a label selector":       watchLabels,
+		"a label selector starts with existing objects":  watchExistingLabels,
 		"one object by name":                             watchName,
 		"an unknown field is rejected":                   unknownField,
 		"non-numeric version":                            invalidVersion,
@@ -70,8 +71,10 @@ func watchFromVersion(s *testNS) {
 	s.createSecret("after", nil)
 	w := s.watch(quietKind, query("resourceVersion", from))
 	created := w.expect("ADDED", "after")
-	s.merge(quietKind, "after", object{"metadata": object{"labels": object{"a": "b"}}})
-	w.expect("MODIFIED", "after")
+	labelled := object{"metadata": object{"labels": object{"a": "b"}}}
+	changed := s.merge(quietKind, "after", labelled)
+	require.Equal(s, changed.version(), w.expect("MODIFIED", "after").version())
+	s.merge(quietKind, "after", labelled) // no change, no event
 	s.remove(quietKind, "after", nil)
 	w.expect("DELETED", "after")
 	w.expectNone()
@@ -208,6 +211,15 @@ func watchLabels(s *testNS) {
 	w.expectNone()
 	s.remove(quietKind, "a", nil)
 	w.expectNone()
+}
+
+func watchExistingLabels(s *testNS) {
+	s.createSecret("a", object{"power": "off"})
+	s.createSecret("b", object{"power": "on"})
+	w := s.watch(quietKind, query("labelSelector", "power=on"))
+	w.expect("ADDED", "b")
+	s.remove(quietKind, "b", nil)
+	w.expect("DELETED", "b")
 }
 
 func watchName(s *testNS) {
