@@ -191,23 +191,47 @@ func TestContinuousHoldsUntilItIsDisabled(t *testing.T) {
 	b.waitTemplateRestored(t)
 }
 
+func TestOverrideOfARunningVMWaitsForItsNextStart(t *testing.T)    { onSimulator(t, runWaitingOverride) }
+func TestLabOverrideOfARunningVMWaitsForItsNextStart(t *testing.T) { onLab(t, runWaitingOverride) }
+
 // The override also survives a server restart, and the template is restored afterwards.
-func TestOverrideOfARunningVMWaitsForItsNextStart(t *testing.T) {
-	t.Parallel()
-	b, restart := serveTestVM(t, sim.Options{}, vmSpec{annotations: map[string]string{guest.KeyContentOf + "iso": "live"}, strategy: virtv1.RunStrategyAlways})
-	b.WaitPower(t, Admin, b.id(), "On")
-	uid := simcluster.VMIUID(t, b.virt, b.namespace, b.name)
-	b.setOverride(t, "Once", "Cd")
-	b.waitRestartRequired(t, true)
-	restart()
-	require.Contains(t, b.overrideState(t), "Once Cd")
-	require.Equal(t, uid, simcluster.VMIUID(t, b.virt, b.namespace, b.name))
-	require.Equal(t, "OK", b.system(t)["Status"].(map[string]any)["Health"])
-	require.Equal(t, "root:2 iso:1 default:0 Terminate", b.bootOrders(t))
-	b.reset(t, "ForceRestart")
-	b.reset(t, "ForceRestart")
-	harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed")
-	b.waitTemplateRestored(t)
+func runWaitingOverride(t *testing.T, s *Space) {
+	for name, restartVM := range map[string]func(*testing.T, *testVM){
+		"restarted-twice": func(t *testing.T, b *testVM) {
+			b.reset(t, "ForceRestart")
+			b.reset(t, "ForceRestart")
+		},
+		"reverted-by-another-tool": func(t *testing.T, b *testVM) {
+			uid := s.vmiUID(b.name)
+			b.revertTemplate(t)
+			b.waitRestartRequired(t, false) // the product has seen it
+			require.Equal(t, uid, s.vmiUID(b.name))
+			b.reset(t, "ForceRestart")
+			b.waitBootHistory(t, "new:none new:iso")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := s.serveTestVM(t, name, vmSpec{strategy: runAlways, annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
+			uid := s.waitRunning(t, name).UID
+			b.waitBootHistory(t, "new:none")
+			b.setOverride(t, "Once", "Cd")
+			b.waitRestartRequired(t, true)
+			b.Stop()
+			b.Product = s.Serve(t)
+			b.waitCapabilities(t)
+			require.Contains(t, b.overrideState(t), "Once Cd")
+			require.Equal(t, uid, simcluster.VMIUID(t, b.virt, b.namespace, b.name))
+			require.Equal(t, "OK", b.system(t)["Status"].(map[string]any)["Health"])
+			want := "root:2 iso:1 default:0"
+			if s.hasRebootPolicy(t, name) {
+				want += " Terminate"
+			}
+			require.Equal(t, want, b.bootOrders(t))
+			restartVM(t, b)
+			harness.Eventually(t, func() bool { return strings.HasPrefix(b.overrideState(t), "Disabled None") }, "the override is consumed")
+			b.waitTemplateRestored(t)
+		})
+	}
 }
 
 // A user's pending template change neither restarts the VM nor blocks requests.

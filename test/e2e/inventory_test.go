@@ -33,10 +33,9 @@ func memberIDs(t testing.TB, p *Product, user auth.UserName, path string) []stri
 	return ids
 }
 
-func TestUUIDAndSerialAreStableAndMatchTheGuest(t *testing.T) {
+func TestEverySystemHasItsOwnUUIDAndASerialNumber(t *testing.T) {
 	t.Parallel()
-	p, cluster := Odd(t)
-	client := simcluster.Virt(t, cluster)
+	p, _ := Odd(t)
 	seen := map[string]string{}
 	for _, id := range memberIDs(t, p, Admin, "/redfish/v1/Systems") {
 		system := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
@@ -49,40 +48,97 @@ func TestUUIDAndSerialAreStableAndMatchTheGuest(t *testing.T) {
 	require.Equal(t, "5d307ca9-b3ef-428c-8861-06e72d69f223", rich["UUID"])
 	require.Equal(t, "SN-0001", rich["SerialNumber"])
 	require.Equal(t, "RACK-7", rich["AssetTag"])
-
-	off := p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["UUID"]
-	p.Reset(t, Admin, "cp1.node-1", "On")
-	p.WaitPower(t, Admin, "cp1.node-1", "On")
-	vmi, err := client.KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), "node-1", metav1.GetOptions{})
-	require.NoError(t, err)
-	require.EqualValues(t, vmi.Spec.Domain.Firmware.UUID, off)
-	require.Equal(t, off, p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-1")["UUID"])
 }
 
-// NICs are listed in spec order.
-func TestInterfacesAreTheSameOnAndOff(t *testing.T) {
-	t.Parallel()
-	p, _ := Odd(t)
-	const path = "/redfish/v1/Systems/cp2.rich.node.example/EthernetInterfaces"
-	readMACs := func() (macs []string) {
-		ids := memberIDs(t, p, Admin, path)
-		require.Equal(t, []string{"bridge0", "fast0", "default"}, ids)
-		for _, id := range ids {
-			nic := p.Get(t, Admin, path+"/"+id)
-			require.Equal(t, id, nic["Id"])
-			require.Equal(t, nic["MACAddress"], nic["PermanentMACAddress"])
-			require.Regexp(t, `^([0-9A-F]{2}:){5}[0-9A-F]{2}$`, nic["MACAddress"])
-			status := nic["Status"].(map[string]any)
-			require.Equal(t, []any{"Enabled", "OK"}, []any{status["State"], status["Health"]})
-			macs = append(macs, nic["MACAddress"].(string))
-		}
-		return macs
+func TestUUIDMatchesTheGuest(t *testing.T)    { onSimulator(t, runUUIDs) }
+func TestLabUUIDMatchesTheGuest(t *testing.T) { onLab(t, runUUIDs) }
+
+// VMs with the same name in different namespaces have distinct UUIDs, which are stable across power cycles.
+func runUUIDs(t *testing.T, s *Space) {
+	other := s.newNamespace(t)
+	if !s.isSimulated() {
+		require.NoError(t, s.apply(t.Context(), s.bindingIn(other.Name)))
+		s.waitPermissions(t, watchVMsAccess(other.Name))
 	}
-	off := readMACs()
-	require.Equal(t, []string{"02:00:00:AA:BB:01", "02:00:00:AA:BB:02", "02:00:00:AA:BB:03"}, off)
-	p.Reset(t, Admin, "cp2.rich.node.example", "On")
-	p.WaitPower(t, Admin, "cp2.rich.node.example", "On")
-	require.Equal(t, off, readMACs())
+	p := Start(t, Config{
+		Cluster: s.Account,
+		Chassis: []auth.Chassis{{Name: "one", Namespace: s.Name}, {Name: "two", Namespace: other.Name}},
+		Users:   []auth.Account{User(t, Admin, auth.Administrator, auth.AllChassis)},
+	})
+	const given = "5d307ca9-b3ef-428c-8861-06e72d69f223"
+	id := s.createVM(t, "node-0", vmSpec{strategy: runManual})
+	named := other.createVM(t, "node-0", vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
+		vm.Spec.Template.Spec.Domain.Firmware = &virtv1.Firmware{UUID: given, Serial: "SN-1"}
+	}})
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	s.waitStatus(t, p, named, "Off Enabled OK")
+	body := p.Get(t, Admin, "/redfish/v1/Systems/"+named)
+	require.Equal(t, given, body["UUID"])
+	require.Equal(t, "SN-1", body["SerialNumber"])
+
+	off := p.Get(t, Admin, "/redfish/v1/Systems/"+id)
+	require.NotEmpty(t, off["SerialNumber"])
+	require.NotEqual(t, given, off["UUID"])
+	for range 2 {
+		s.mustReset(t, p, id, "On")
+		s.waitStatus(t, p, id, "On Enabled OK")
+		require.EqualValues(t, s.waitRunning(t, "node-0").Spec.Domain.Firmware.UUID, off["UUID"], "what the guest sees")
+		require.Equal(t, off["UUID"], p.Get(t, Admin, "/redfish/v1/Systems/"+id)["UUID"])
+		s.mustReset(t, p, id, "ForceOff")
+		s.waitStatus(t, p, id, "Off Enabled OK")
+	}
+}
+
+func TestInterfacesAreTheSameOnAndOff(t *testing.T)    { onSimulator(t, runInterfaces) }
+func TestLabInterfacesAreTheSameOnAndOff(t *testing.T) { onLab(t, runInterfaces) }
+
+// NICs are listed in spec order. One without a MAC address gets it from KubeVirt.
+func runInterfaces(t *testing.T, s *Space) {
+	p := s.Serve(t)
+	id := s.createVM(t, "node-0", vmSpec{strategy: runManual, mutate: withFourNICs})
+	bare := s.createVM(t, "bare", vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
+		spec := &vm.Spec.Template.Spec
+		spec.Networks, spec.Domain.Devices.Interfaces, spec.Domain.Devices.AutoattachPodInterface = nil, nil, new(bool)
+	}})
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	s.waitStatus(t, p, bare, "Off Enabled OK")
+	require.Empty(t, memberIDs(t, p, Admin, "/redfish/v1/Systems/"+bare+"/EthernetInterfaces"))
+	list := "/redfish/v1/Systems/" + id + "/EthernetInterfaces"
+	macs := func() (all []any) {
+		for _, nic := range memberIDs(t, p, Admin, list) {
+			body := p.Get(t, Admin, list+"/"+nic)
+			require.Equal(t, nic, body["Id"])
+			require.Equal(t, body["MACAddress"], body["PermanentMACAddress"])
+			status := body["Status"].(map[string]any)
+			require.Equal(t, []any{"Enabled", "OK"}, []any{status["State"], status["Health"]})
+			all = append(all, body["MACAddress"])
+		}
+		return all
+	}
+	require.Equal(t, []string{"second", "first", "fast", "default"}, memberIDs(t, p, Admin, list))
+	require.Equal(t, []any{"02:00:00:AA:BB:02", "02:00:00:AA:BB:01", "02:00:00:AA:BB:03", nil}, macs())
+	s.mustReset(t, p, id, "On")
+	s.waitStatus(t, p, id, "On Enabled OK")
+	require.Equal(t, []string{"second", "first", "fast", "default"}, memberIDs(t, p, Admin, list))
+	harness.Eventually(t, func() bool { return macs()[3] != nil }, "KubeVirt reports the last MAC")
+	require.Equal(t, []any{"02:00:00:AA:BB:02", "02:00:00:AA:BB:01", "02:00:00:AA:BB:03"}, macs()[:3])
+}
+
+// withFourNICs adds three NICs with MAC addresses and one without, not in alphabetical order.
+func withFourNICs(vm *virtv1.VirtualMachine) {
+	spec := &vm.Spec.Template.Spec
+	bridge := virtv1.InterfaceBindingMethod{Bridge: &virtv1.InterfaceBridge{}}
+	masquerade := virtv1.InterfaceBindingMethod{Masquerade: &virtv1.InterfaceMasquerade{}}
+	spec.Domain.Devices.Interfaces = []virtv1.Interface{
+		{Name: "second", MacAddress: "02:00:00:AA:BB:02", InterfaceBindingMethod: bridge},
+		{Name: "first", MacAddress: "02:00:00:aa:bb:01", InterfaceBindingMethod: bridge},
+		{Name: "fast", MacAddress: "02:00:00:AA:BB:03", InterfaceBindingMethod: virtv1.InterfaceBindingMethod{SRIOV: &virtv1.InterfaceSRIOV{}}},
+		{Name: "default", InterfaceBindingMethod: masquerade},
+	}
+	multus := func(name string) virtv1.Network {
+		return virtv1.Network{Name: name, NetworkSource: virtv1.NetworkSource{Multus: &virtv1.MultusNetwork{NetworkName: name}}}
+	}
+	spec.Networks = []virtv1.Network{multus("second"), multus("first"), multus("fast"), *virtv1.DefaultPodNetwork()}
 }
 
 func TestUnknownValuesAreNullAndMissingDevicesAreEmpty(t *testing.T) {

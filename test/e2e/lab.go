@@ -20,11 +20,13 @@ import (
 
 // Lab is a real Kubernetes and KubeVirt control plane with fake nodes and guests; see test/lab.
 type Lab struct {
-	cluster *harness.Lab
+	cluster *harness.Lab // nil if a simulator stands in for the lab
 	kube    kubernetes.Interface
 	virt    kubevirtclient.Interface
 	dynamic dynamic.Interface
 }
+
+func (l *Lab) isSimulated() bool { return l.cluster == nil }
 
 // lab is shared by all tests. It may be nil.
 var lab *Lab

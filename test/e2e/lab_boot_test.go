@@ -8,7 +8,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	virtv1 "kubevirt.io/api/core/v1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -51,24 +50,6 @@ func TestLabOnceBootsTheInstallerOnceAndThenTheDisk(t *testing.T) {
 	s := NewSpace(t, ShippedRole)
 	b := s.serveTestVM(t, "node", vmSpec{})
 	runInstallOnce(t, b, s.hasRebootPolicy(t, "node"))
-}
-
-// The override applies even if another tool has reverted the template.
-func TestLabOverrideWaitsForTheNextStart(t *testing.T) {
-	t.Parallel()
-	s := NewSpace(t, ShippedRole)
-	b := s.serveTestVM(t, "node", vmSpec{strategy: runAlways, annotations: map[string]string{guest.KeyContentOf + "iso": "live"}})
-	uid := s.waitRunning(t, "node").UID
-	b.setOverride(t, "Once", "Cd")
-	require.Contains(t, b.bootOrders(t), "root:2 iso:1 default:0")
-	b.waitRestartRequired(t, true)
-	b.revertTemplate(t)
-	b.waitRestartRequired(t, false) // the product has seen it
-	require.Equal(t, uid, s.vmiUID("node"))
-	b.reset(t, "ForceRestart")
-	harness.Eventually(t, func() bool { return len(b.bootHistory(t)) > len("new:none") }, "it boots from the CD: "+b.bootHistory(t))
-	require.Equal(t, "new:none new:iso", b.bootHistory(t))
-	b.waitTemplateRestored(t)
 }
 
 func TestLabAdmissionAcceptsAllBootSettings(t *testing.T) {

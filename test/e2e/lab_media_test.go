@@ -12,7 +12,6 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -68,40 +67,6 @@ func (p *Product) waitSystem(t *testing.T, id string) {
 	harness.Eventually(t, func() bool { return p.Do(t, Admin, http.MethodGet, cdURI(id), nil).Status == http.StatusOK }, id+" is known")
 }
 
-// Inserts an image into a stopped VM, boots it once and ejects it, in both binding modes.
-func TestLabBootsAnImage(t *testing.T) {
-	forBothRoles(t, func(t *testing.T, s *Space) {
-		for _, class := range []string{"", "lab-local"} {
-			t.Run("class "+class, func(t *testing.T) {
-				name := "m" + class
-				id := s.createVM(t, name, vmSpec{})
-				p, web := s.serveMedia(t, class), serveImages(t)
-				p.waitSystem(t, id)
-				system := "/redfish/v1/Systems/" + id
-				require.Equal(t, http.StatusAccepted, p.insert(t, id, web.URL+"/slow/agent.iso").Status)
-				a := p.Do(t, Admin, http.MethodPatch, system, map[string]any{"Boot": map[string]any{"BootSourceOverrideTarget": "Cd", "BootSourceOverrideEnabled": "Once"}})
-				require.Less(t, a.Status, http.StatusMultipleChoices, a.Text)
-				require.Contains(t, []int{http.StatusAccepted, http.StatusNoContent}, s.reset(t, p, id, "On").Status)
-				close(web.released)
-				s.waitRunning(t, name)
-				harness.Eventually(t, func() bool { return s.vmi(name).Annotations[guest.KeyBootedFrom] == "kubevirt-redfish-cd" }, "it boots the CD")
-				harness.Eventually(t, func() bool {
-					boot, _ := p.Get(t, Admin, system)["Boot"].(map[string]any)
-					return boot["BootSourceOverrideEnabled"] == "Disabled"
-				}, "the override is consumed")
-				s.reset(t, p, id, "ForceOff")
-				s.waitStopped(t, name)
-				p.eject(t, id)
-				harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
-				harness.Eventually(t, func() bool {
-					disks := s.vm(name).Spec.Template.Spec.Domain.Devices.Disks
-					return disks[0].Name == "root" && *disks[0].BootOrder == 1
-				}, "the root disk is restored")
-			})
-		}
-	})
-}
-
 // With WaitForFirstConsumer, a VMI must not wait forever for a deleted volume.
 func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
 	forBothRoles(t, func(t *testing.T, s *Space) {
@@ -127,41 +92,6 @@ func TestLabStartDoesNotHangOnMissingMedia(t *testing.T) {
 		s.waitRunning(t, "node")
 		harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 	})
-}
-
-// Without hotplug, the change applies on the next start, and a condition says so.
-func TestLabChangesDiscsOfARunningVM(t *testing.T) {
-	t.Parallel()
-	s := NewSpace(t, ShippedRole)
-	id := s.createVM(t, "node-0", vmSpec{})
-	p, web := s.serveMedia(t, ""), serveImages(t)
-	p.waitSystem(t, id)
-	hotplug := s.admitsEmptyTray(t)
-	p.insert(t, id, web.URL+"/a.iso")
-	p.waitCd(t, id, "Enabled")
-	s.reset(t, p, id, "On")
-	uid := s.waitRunning(t, "node-0").UID
-	p.eject(t, id)
-	_, _, conditions := p.cdState(t, id)
-	if !hotplug {
-		require.Contains(t, conditions, "until its next start")
-	}
-	p.insert(t, id, web.URL+"/b.iso")
-	p.waitCd(t, id, "Enabled")
-	if hotplug {
-		s.waitDisc(t, "node-0", true)
-		harness.Eventually(t, func() bool { _, _, conditions := p.cdState(t, id); return conditions == "null" }, "the drive has no conditions")
-		p.eject(t, id)
-		s.waitDisc(t, "node-0", false)
-	} else {
-		_, _, conditions = p.cdState(t, id)
-		require.Contains(t, conditions, "has the ejected medium until its next start", "the guest keeps the first disc")
-		p.eject(t, id)
-	}
-	require.Equal(t, uid, s.vmiUID("node-0"), "it never restarted")
-	s.reset(t, p, id, "ForceOff")
-	s.waitStopped(t, "node-0")
-	harness.Eventually(t, func() bool { return len(s.mediaObjects(t)) == 0 }, "no objects are leaked")
 }
 
 func TestLabImageSourceErrorsAreReported(t *testing.T) {

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -169,22 +168,6 @@ func TestLabTerminatingVMAcceptsOnlyForceOff(t *testing.T) {
 		return p.Do(t, Admin, http.MethodGet, "/redfish/v1/Systems/"+id, nil).Status == http.StatusNotFound
 	}, "the VM is absent")
 	require.Equal(t, http.StatusNotFound, s.reset(t, p, id, "On").Status)
-}
-
-func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) {
-	t.Parallel()
-	s := NewSpace(t, ShippedRole)
-	p := s.Serve(t)
-	id := s.createVM(t, "node-0", vmSpec{mutate: unschedulable})
-	s.waitStatus(t, p, id, "Off Enabled OK")
-	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "On").Status)
-	for start := time.Now(); time.Since(start) < 5*time.Second; time.Sleep(50 * time.Millisecond) {
-		require.Equal(t, "PoweringOn", p.Power(t, Admin, id))
-	}
-	require.Contains(t, s.waitStatus(t, p, id, "PoweringOn Starting Warning"), "node affinity")
-	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "ForceOff").Status)
-	s.waitStatus(t, p, id, "Off Enabled OK")
-	s.waitStopped(t, "node-0")
 }
 
 // A VM on a failed node is reported as on but unavailable. A reset completes when the node returns.

@@ -105,6 +105,16 @@ func (s *Space) waitRunning(t *testing.T, name string) *virtv1.VirtualMachineIns
 	return s.vmi(name)
 }
 
+// waitNextVMI is like waitRunning for a VMI that replaces the given one.
+func (s *Space) waitNextVMI(t *testing.T, name string, before types.UID) {
+	t.Helper()
+	harness.Eventually(t, func() bool {
+		uid := s.vmiUID(name)
+		return uid != "" && uid != before
+	}, name+" has a new VMI")
+	s.waitRunning(t, name)
+}
+
 // waitStopped waits until there is no VMI and no state change request is pending.
 func (s *Space) waitStopped(t *testing.T, name string) {
 	t.Helper()

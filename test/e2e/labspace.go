@@ -56,7 +56,7 @@ func sharedPolicies() string {
 	return strings.ReplaceAll(sharedNames.Replace(strings.Join(documents, "---\n")), actions, selector+actions)
 }
 
-// Space is one test's namespace on the lab. It holds the VMs and the server's service account.
+// Space is one test's namespace on the lab or on a simulator. It holds the VMs and the server's service account.
 type Space struct {
 	*Lab
 	// Name is the name of the namespace and of its chassis.
@@ -83,12 +83,17 @@ func NewSpace(t *testing.T, role ClusterRole) *Space {
 func newEmptySpace(t *testing.T) *Space {
 	t.Helper()
 	sharedLab(t)
-	namespaces := lab.kube.CoreV1().Namespaces()
+	return lab.newNamespace(t)
+}
+
+func (l *Lab) newNamespace(t *testing.T) *Space {
+	t.Helper()
+	namespaces := l.kube.CoreV1().Namespaces()
 	created, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	s := &Space{Lab: lab, Name: created.Name}
+	s := &Space{Lab: l, Name: created.Name}
 	t.Cleanup(func() {
-		if !s.cluster.Temporary {
+		if !s.isSimulated() && !s.cluster.Temporary {
 			require.NoError(t, namespaces.Delete(context.WithoutCancel(t.Context()), s.Name, metav1.DeleteOptions{}))
 		}
 	})
@@ -197,9 +202,12 @@ func (s *Space) Serve(t *testing.T) *Product {
 	return p
 }
 
-// reset is like [Product.Reset] without the time limit, because other tests load the lab.
+// reset is [Product.Reset], but without its time limit on the lab, which other tests load.
 func (s *Space) reset(t *testing.T, p *Product, id, resetType string) Response {
 	t.Helper()
+	if s.isSimulated() {
+		return p.Reset(t, Admin, id, resetType)
+	}
 	return p.Do(t, Admin, http.MethodPost, "/redfish/v1/Systems/"+id+"/Actions/ComputerSystem.Reset", map[string]string{"ResetType": resetType})
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
-	virtv1 "kubevirt.io/api/core/v1"
 	"kubevirt.io/client-go/containerizeddataimporter"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -147,19 +146,6 @@ func bootedFrom(t testing.TB, cluster *sim.Server, name string) string {
 		return ""
 	}
 	return vmi.Annotations[guest.KeyBootedFrom]
-}
-
-// hasDisc reports whether a hotplugged disc has reached the guest.
-func hasDisc(t testing.TB, cluster *sim.Server, name string) (present bool) {
-	t.Helper()
-	vmi, err := simcluster.Virt(t, cluster).KubevirtV1().VirtualMachineInstances("cp1").Get(t.Context(), name, metav1.GetOptions{})
-	require.NoError(t, err)
-	for i := range vmi.Status.VolumeStatus {
-		if v := &vmi.Status.VolumeStatus[i]; v.Name == "kubevirt-redfish-cd" {
-			return v.Phase == virtv1.VolumeReady
-		}
-	}
-	return false
 }
 
 // reportedVMIUID returns nil if there is no VMI.

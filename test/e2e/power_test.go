@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -9,10 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/watch"
 	virtv1 "kubevirt.io/api/core/v1"
 	kubevirtclient "kubevirt.io/client-go/kubevirt"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
@@ -27,25 +28,46 @@ func readVM(t testing.TB, client kubevirtclient.Interface, namespace, name strin
 	return vm
 }
 
+// mustReset requires that the reset returns 202 or 204.
+func (s *Space) mustReset(t *testing.T, p *Product, id, resetType string) {
+	t.Helper()
+	resp := s.reset(t, p, id, resetType)
+	require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, "%s: %s", resetType, resp.Text)
+}
+
+func TestForcedResetsDoNotWaitForTheGracePeriod(t *testing.T)    { onSimulator(t, runForcedResets) }
+func TestLabForcedResetsDoNotWaitForTheGracePeriod(t *testing.T) { forBothRoles(t, runForcedResets) }
+
 // The VM's grace period is left unchanged.
-func TestForceOffDoesNotWaitForTheGracePeriod(t *testing.T) {
-	t.Parallel()
-	p, cluster := Odd(t)
-	client := simcluster.Virt(t, cluster)
-	for _, resetType := range []string{"ForceRestart", "ForceOff"} {
-		p.WaitPower(t, Admin, "cp2.stubborn", "On")
-		before := simcluster.VMIUID(t, client, "cp2", "stubborn")
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", resetType).Status)
-		if resetType == "ForceOff" {
-			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
-		} else {
-			harness.Eventually(t, func() bool {
-				vmi, err := client.KubevirtV1().VirtualMachineInstances("cp2").Get(t.Context(), "stubborn", metav1.GetOptions{})
-				return err == nil && vmi.UID != before
-			})
-		}
+func runForcedResets(t *testing.T, s *Space) {
+	const grace = 3600 // seconds; longer than any test timeout
+	p := s.Serve(t)
+	for name, strategy := range map[string]virtv1.VirtualMachineRunStrategy{
+		"always": runAlways, "manual": runManual, "rerun": virtv1.RunStrategyRerunOnFailure, "once": runOnce,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			id := s.createVM(t, name, vmSpec{strategy: strategy, grace: grace, annotations: map[string]string{guest.KeyIgnoreACPI: "true"}})
+			reset := func(resetType string) {
+				if strategy == runAlways && s.role == ShippedRole { // KubeVirt does all of it, so there is no task
+					require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status, resetType)
+					return
+				}
+				s.mustReset(t, p, id, resetType)
+			}
+			if strategy == runManual {
+				require.NoError(t, s.virt.KubevirtV1().VirtualMachines(s.Name).Start(t.Context(), name, &virtv1.StartOptions{}))
+			}
+			before := s.waitRunning(t, name).UID
+			s.waitStatus(t, p, id, "On Enabled OK")
+			reset("ForceRestart")
+			s.waitNextVMI(t, name, before)
+			s.waitStatus(t, p, id, "On Enabled OK")
+			reset("ForceOff")
+			s.waitStatus(t, p, id, "Off Enabled OK")
+			require.EqualValues(t, grace, *s.vm(name).Spec.Template.Spec.TerminationGracePeriodSeconds)
+		})
 	}
-	require.EqualValues(t, 3600, *readVM(t, client, "cp2", "stubborn").Spec.Template.Spec.TerminationGracePeriodSeconds)
 }
 
 func TestPowerOnDuringShutdownBecomesATask(t *testing.T) {
@@ -79,15 +101,20 @@ func TestPowerOffCancelsAPendingStart(t *testing.T) {
 			p, cluster := Odd(t)
 			p.WaitPower(t, Admin, "cp2.stubborn", "On")
 			p.Reset(t, Admin, "cp2.stubborn", "GracefulShutdown")
+			client := simcluster.Virt(t, cluster)
+			halted := readVM(t, client, "cp2", "stubborn")
 			pending := p.Reset(t, Admin, "cp2.stubborn", "On")
 			require.Equal(t, http.StatusAccepted, pending.Status)
+			task := strings.Replace(pending.Header.Get("Location"), "TaskMonitors", "Tasks", 1)
+			require.Equal(t, "Running", p.Get(t, Admin, task)["TaskState"])
 			require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.stubborn", off).Status)
 			require.Contains(t, []string{ShuttingDown, "Off"}, p.Power(t, Admin, "cp2.stubborn"))
-			task := p.Get(t, Admin, strings.Replace(pending.Header.Get("Location"), "TaskMonitors", "Tasks", 1))
-			require.Equal(t, "Cancelled", task["TaskState"])
+			require.Equal(t, "Cancelled", p.Get(t, Admin, task)["TaskState"])
 			p.Reset(t, Admin, "cp2.stubborn", "ForceOff")
 			p.WaitPower(t, Admin, "cp2.stubborn", "Off")
-			require.Equal(t, virtv1.RunStrategyHalted, *readVM(t, simcluster.Virt(t, cluster), "cp2", "stubborn").Spec.RunStrategy)
+			vm := readVM(t, client, "cp2", "stubborn")
+			require.Equal(t, virtv1.RunStrategyHalted, *vm.Spec.RunStrategy)
+			require.Equal(t, halted.Generation, vm.Generation, "the run strategy must not have changed in between")
 		})
 	}
 }
@@ -110,68 +137,129 @@ func TestResetToTheCurrentStateChangesNothing(t *testing.T) {
 	require.Equal(t, before, readVM(t, client, "cp1", "node-1").ResourceVersion)
 }
 
+func TestTheRunStrategyStaysInItsField(t *testing.T)    { onSimulator(t, runStrategyFields) }
+func TestLabTheRunStrategyStaysInItsField(t *testing.T) { forBothRoles(t, runStrategyFields) }
+
 // A VM keeps using either spec.running or spec.runStrategy, never both.
-func TestTheRunStrategyStaysInItsField(t *testing.T) {
-	t.Parallel()
-	p, cluster := Odd(t)
-	client := simcluster.Virt(t, cluster)
-	for _, c := range []struct{ id, namespace, name string }{{"cp2.bare", "cp2", "bare"}, {"cp1.node-1", "cp1", "node-1"}} {
-		legacy := readVM(t, client, c.namespace, c.name).Spec.Running != nil
-		for _, step := range []struct{ resetType, state string }{
-			{"On", "On"}, {"ForceRestart", "On"}, {"GracefulRestart", "On"}, {"ForceOff", "Off"}, {"On", "On"}, {"PushPowerButton", "Off"}, {"PowerCycle", "On"},
-		} {
-			resp := p.Reset(t, Admin, c.id, step.resetType)
-			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, resp.Text)
-			p.WaitPower(t, Admin, c.id, step.state)
-			vm := readVM(t, client, c.namespace, c.name)
-			require.Equal(t, legacy, vm.Spec.Running != nil)
-			require.NotEqual(t, legacy, vm.Spec.RunStrategy != nil)
-		}
+func runStrategyFields(t *testing.T, s *Space) {
+	t.Cleanup(s.watchRunFields(t))
+	p := s.Serve(t)
+	for name, m := range map[string]vmSpec{"old": {running: new(false)}, "new": {}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			id := s.createVM(t, name, m)
+			s.waitStatus(t, p, id, "Off Enabled OK")
+			for _, resetType := range []string{"On", "ForceRestart", "GracefulRestart", "ForceOff", "On", "PushPowerButton", "PowerCycle"} {
+				s.resetAndWait(t, p, name, resetType)
+				spec := readVM(t, s.virt, s.Name, name).Spec
+				require.Equal(t, m.running != nil, spec.Running != nil, "spec.running after %s", resetType)
+				require.Equal(t, m.running == nil, spec.RunStrategy != nil, "spec.runStrategy after %s", resetType)
+			}
+		})
 	}
 }
+
+// resetAndWait waits until the system is off or has a new guest. PushPowerButton must find it on.
+func (s *Space) resetAndWait(t *testing.T, p *Product, name, resetType string) {
+	t.Helper()
+	id := s.Name + "." + name
+	before := s.vmiUID(name)
+	s.mustReset(t, p, id, resetType)
+	switch resetType {
+	case "ForceOff", "GracefulShutdown", "PushPowerButton":
+		s.waitStatus(t, p, id, "Off Enabled OK")
+	default:
+		s.waitNextVMI(t, name, before)
+		s.waitStatus(t, p, id, "On Enabled OK")
+	}
+}
+
+// watchRunFields returns a check that no VM ever had both spec.running and spec.runStrategy.
+func (s *Space) watchRunFields(t *testing.T) func() {
+	t.Helper()
+	events, err := s.virt.KubevirtV1().VirtualMachines(s.Name).Watch(t.Context(), metav1.ListOptions{})
+	require.NoError(t, err)
+	seen := make(chan [2]int, 1)
+	go func() {
+		var count [2]int
+		for e := range events.ResultChan() {
+			if vm, ok := e.Object.(*virtv1.VirtualMachine); ok && e.Type != watch.Deleted {
+				count[0]++
+				if vm.Spec.Running != nil && vm.Spec.RunStrategy != nil {
+					count[1]++
+				}
+			}
+		}
+		seen <- count
+	}()
+	return func() {
+		events.Stop()
+		count := <-seen
+		require.Positive(t, count[0])
+		require.Zero(t, count[1], "states with both fields")
+	}
+}
+
+func TestResetsPreserveTheRunStrategy(t *testing.T)    { onSimulator(t, runPreservedStrategies) }
+func TestLabResetsPreserveTheRunStrategy(t *testing.T) { forBothRoles(t, runPreservedStrategies) }
 
 // A Halted VM starts with the strategy in its annotation.
-func TestResetsPreserveTheRunStrategy(t *testing.T) {
-	t.Parallel()
-	p, cluster := Odd(t)
-	client := simcluster.Virt(t, cluster)
-	p.Stop()
-	wanted := map[string]virtv1.VirtualMachineRunStrategy{"node-1": virtv1.RunStrategyManual, "node-2": virtv1.RunStrategyRerunOnFailure}
-	for name, strategy := range wanted {
-		patch := fmt.Sprintf(`{"metadata":{"annotations":{"kubevirt-redfish.io/run-strategy":%q}}}`, strategy)
-		_, err := client.KubevirtV1().VirtualMachines("cp1").Patch(t.Context(), name, types.MergePatchType, []byte(patch), metav1.PatchOptions{})
-		require.NoError(t, err)
+func runPreservedStrategies(t *testing.T, s *Space) {
+	p := s.Serve(t)
+	for name, strategy := range map[string]virtv1.VirtualMachineRunStrategy{"manual": runManual, "rerun": virtv1.RunStrategyRerunOnFailure} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			id := s.createVM(t, name, vmSpec{mutate: func(vm *virtv1.VirtualMachine) {
+				vm.Annotations = map[string]string{markers.RunStrategy: string(strategy)}
+			}})
+			s.waitStatus(t, p, id, "Off Enabled OK")
+			reset := func(resetType string) {
+				s.resetAndWait(t, p, name, resetType)
+				want := strategy
+				isPowerOff := resetType == "ForceOff" || resetType == "GracefulShutdown"
+				if isPowerOff && s.role == LegacyRole { // it cannot use the stop subresource
+					want = virtv1.RunStrategyHalted
+				}
+				require.Equal(t, want, *readVM(t, s.virt, s.Name, name).Spec.RunStrategy, "after %s", resetType)
+			}
+			for range 2 { // the second start already has the strategy
+				reset("On")
+				s.triggerGuest(t, name, "shutdown") // the strategy keeps it off
+				s.waitStatus(t, p, id, "Off Enabled OK")
+			}
+			for _, resetType := range []string{"On", "ForceRestart", "ForceOff", "On", "GracefulShutdown"} {
+				reset(resetType)
+			}
+		})
 	}
-	p = Start(t, Config{Cluster: cluster.RESTConfig(), Chassis: Chassis(), Users: p.users}) // a new server is sure to see the annotations
-	for name, strategy := range wanted {
-		for _, step := range []struct{ resetType, state string }{{"On", "On"}, {"ForceRestart", "On"}, {"ForceOff", "Off"}, {"On", "On"}, {"GracefulShutdown", "Off"}} {
-			resp := p.Reset(t, Admin, "cp1."+name, step.resetType)
-			require.Contains(t, []int{http.StatusNoContent, http.StatusAccepted}, resp.Status, "%s: %s", step.resetType, resp.Text)
-			p.WaitPower(t, Admin, "cp1."+name, step.state)
-			require.Equal(t, strategy, *readVM(t, client, "cp1", name).Spec.RunStrategy)
+	t.Run("once", func(t *testing.T) {
+		t.Parallel()
+		id := s.createVM(t, "once", vmSpec{strategy: runOnce})
+		s.waitRunning(t, "once")
+		s.waitStatus(t, p, id, "On Enabled OK")
+		for _, resetType := range []string{"ForceOff", "On", "ForceRestart"} {
+			s.resetAndWait(t, p, "once", resetType)
 		}
-	}
-	p.WaitPower(t, Admin, "cp2.once", "On")
-	for _, step := range []struct{ resetType, state string }{{"ForceOff", "Off"}, {"On", "On"}, {"ForceRestart", "On"}} {
-		resp := p.Reset(t, Admin, "cp2.once", step.resetType)
-		require.Less(t, resp.Status, 300, resp.Text)
-		p.WaitPower(t, Admin, "cp2.once", step.state)
-	}
-	require.Equal(t, virtv1.RunStrategyOnce, *readVM(t, client, "cp2", "once").Spec.RunStrategy)
+		require.Equal(t, runOnce, *readVM(t, s.virt, s.Name, "once").Spec.RunStrategy)
+	})
 }
 
-func TestUnschedulableVMIsStartingWithAReason(t *testing.T) {
-	t.Parallel()
-	p, _ := Odd(t)
-	p.waitOemProperty(t, "cp2.homeless", "PrintableStatus", "ErrorUnschedulable")
-	system := p.Get(t, Admin, "/redfish/v1/Systems/cp2.homeless")
-	require.Equal(t, "PoweringOn", system["PowerState"])
-	status := system["Status"].(map[string]any)
-	require.Equal(t, "Starting", status["State"])
-	require.Equal(t, "Warning", status["Health"])
-	require.Contains(t, status["Conditions"].([]any)[0].(map[string]any)["Message"], "nodes")
-	require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, "cp2.homeless", "ForceOff").Status)
-	p.WaitPower(t, Admin, "cp2.homeless", "Off")
+func TestUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T)    { onSimulator(t, runUnschedulable) }
+func TestLabUnschedulableVMIsPoweringOnUntilForcedOff(t *testing.T) { onLab(t, runUnschedulable) }
+
+func runUnschedulable(t *testing.T, s *Space) {
+	p := s.Serve(t)
+	id := s.createVM(t, "node-0", vmSpec{mutate: unschedulable})
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "On").Status)
+	for start := time.Now(); time.Since(start) < 5*s.quietPeriod(); time.Sleep(50 * time.Millisecond) {
+		require.Equal(t, "PoweringOn", p.Power(t, Admin, id))
+	}
+	p.waitOemProperty(t, id, "PrintableStatus", "ErrorUnschedulable")
+	require.Regexp(t, `^.*nodes.*node affinity`, s.waitStatus(t, p, id, "PoweringOn Starting Warning"))
+	require.Equal(t, http.StatusNoContent, s.reset(t, p, id, "ForceOff").Status)
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	s.waitStopped(t, "node-0")
 }
 
 func TestCrashLoopingVMIsStartingWithAWarning(t *testing.T) {

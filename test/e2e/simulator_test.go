@@ -4,12 +4,14 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stmcginnis/gofish"
 	"github.com/stmcginnis/gofish/schemas"
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/simcluster"
 )
@@ -182,26 +184,61 @@ func readAll(t *testing.T, p *Product) int {
 // liveReads is the number of API requests on which a change is decided.
 const liveReads = 2
 
+func TestResetTakesOneWriteAndGETOnlyConfirmsOff(t *testing.T)    { onSimulator(t, runRequestCounts) }
+func TestLabResetTakesOneWriteAndGETOnlyConfirmsOff(t *testing.T) { onLab(t, runRequestCounts) }
+
 // A reset to the current state writes nothing.
-func TestResetTakesOneWriteAndGETOnlyConfirmsOff(t *testing.T) {
-	t.Parallel()
+func runRequestCounts(t *testing.T, s *Space) {
 	var log callLog
-	p, cluster := startDefaultCluster(t, func(c *Config) { c.Wrap = log.wrap })
-	b := &testVM{Product: p, namespace: "cp1", name: "node-1", virt: simcluster.Virt(t, cluster)}
-	require.Greater(t, readAll(t, p), 100)
-	resets := func(resetType string, want int) {
+	s.Account.Wrap(log.wrap)
+	p := s.Serve(t)
+	id := s.createVM(t, "node-0", vmSpec{})
+	s.createVM(t, "node-1", vmSpec{})
+	s.waitStatus(t, p, s.createVM(t, "running", vmSpec{strategy: runAlways}), "On Enabled OK")
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	b := &testVM{Product: p, namespace: s.Name, name: "node-0", virt: s.virt}
+	reset := func(resetType string, writes int) {
 		t.Helper()
 		b.waitNoStateChanges(t) // withdrawing a request would be another write
-		requireOnlyConfirmations(t, log.take(), "node-1", "node-2")
-		require.Equal(t, http.StatusNoContent, p.Reset(t, Admin, b.id(), resetType).Status)
-		require.Len(t, withoutLateRead(log.take()), liveReads+want, resetType)
+		requireOnlyConfirmations(t, log.take(), "node-0", "node-1")
+		require.Equal(t, http.StatusNoContent, s.reset(t, p, id, resetType).Status)
+		calls := log.take()
+		if !s.isSimulated() {
+			calls = withoutRetries(calls)
+		}
+		require.Len(t, withoutLateRead(calls), liveReads+writes, "%s: %v", resetType, calls)
 	}
-	resets("ForceOff", 0)
-	resets("On", 1)
-	p.WaitPower(t, Admin, b.id(), "On")
-	resets("On", 0)
-	resets("ForceRestart", 1)
-	p.WaitPower(t, Admin, b.id(), "On")
-	resets("GracefulShutdown", 1)
-	p.WaitPower(t, Admin, b.id(), "Off")
+	requireNoChange := func(resetTypes ...string) {
+		t.Helper()
+		vm, uid := b.vm(t), s.vmiUID("node-0")
+		for _, resetType := range resetTypes {
+			reset(resetType, 0)
+		}
+		time.Sleep(s.quietPeriod()) // catch late writes
+		now := b.vm(t)
+		require.Equal(t, vm.Spec, now.Spec)
+		require.Equal(t, vm.Annotations[markers.PowerOn], now.Annotations[markers.PowerOn])
+		require.Equal(t, uid, s.vmiUID("node-0"))
+	}
+	requireNoChange("ForceOff", "GracefulShutdown")
+	require.Greater(t, readAll(t, p), 100)
+	start := func(resetType string) {
+		t.Helper()
+		before := s.vmiUID("node-0")
+		reset(resetType, 1)
+		s.waitNextVMI(t, "node-0", before)
+		s.waitStatus(t, p, id, "On Enabled OK")
+	}
+	start("On")
+	requireNoChange("On", "ForceOn", "Resume")
+	reset("Pause", 1)
+	reset("Resume", 1)
+	s.waitStatus(t, p, id, "On Enabled OK")
+	start("ForceRestart")
+	start("GracefulRestart")
+	reset("ForceOff", 1)
+	s.waitStatus(t, p, id, "Off Enabled OK")
+	start("On")
+	reset("GracefulShutdown", 1)
+	s.waitStatus(t, p, id, "Off Enabled OK")
 }
