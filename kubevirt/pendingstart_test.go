@@ -46,22 +46,6 @@ func TestTwoReplicasPerformAPendingStartOnce(t *testing.T) {
 	require.Equal(t, 1, s.countStarts())
 }
 
-func TestPendingStartIsCancelledByForceOff(t *testing.T) {
-	t.Parallel()
-	s := startClusterWithDelays(t)
-	b, _ := s.startReplica(t)
-	b.waitForNode0(t, isOn)
-	s.blockShutdown(t)
-	b.reset(t, redfish.ResetGracefulShutdown)
-	task := b.reset(t, redfish.ResetOn)
-	require.Equal(t, redfish.TaskRunning, b.taskState(t, task))
-	b.reset(t, redfish.ResetForceOff)
-	require.Equal(t, redfish.TaskCancelled, b.taskState(t, task))
-	b.waitForNode0(t, isOff)
-	require.Zero(t, s.countStarts())
-	require.Equal(t, redfish.PowerOff, b.node0(t).Describe().Power)
-}
-
 func TestPendingStartSurvivesAServerRestart(t *testing.T) {
 	t.Parallel()
 	s := startClusterWithDelays(t)

@@ -43,48 +43,6 @@ func TestInsertMakesThreeWritesAndEjectTwo(t *testing.T) {
 	require.Equal(t, redfish.TaskCompleted, b.taskState(t, task), "the task outlives the eject")
 }
 
-func TestVirtualMediaLifecycle(t *testing.T) {
-	t.Parallel()
-	images, s := startImageServer(t), startCluster(t)
-	release := images.blockDownload("/slow.iso")
-	b, _ := s.startReplicaWith(t, loopbackMedia)
-	m := func() *system { return b.systemNamed(t, "node-1") }
-	insert := func(image string) (redfish.TaskID, error) {
-		return m().InsertMedia(t.Context(), redfish.MediaCd, redfish.Medium{Image: image})
-	}
-	requireDevice := func(image string, inserted bool, state redfish.State, health redfish.Health) {
-		t.Helper()
-		d := b.virtualMedia(t, "node-1", redfish.MediaCd)
-		require.Equal(t, []any{image, inserted, state, health}, []any{d.Image, d.Inserted, d.Status.State, d.Status.Health})
-	}
-	slow, a := images.URL+"/slow.iso?token=s3cret&type=minimal-iso", images.URL+"/a.iso"
-
-	requireDevice("", false, redfish.StateDisabled, redfish.HealthOK)
-	b.eject(t, "node-1") // a no-op on an empty device
-	require.Empty(t, s.takeWrites())
-
-	first, err := insert(slow)
-	require.NoError(t, err)
-	requireDevice(slow, true, redfish.StateStarting, redfish.HealthOK)
-	repeated, err := insert(slow)
-	require.NoError(t, err)
-	require.Equal(t, first, repeated, "the running task")
-	_, err = insert(a)
-	require.ErrorIs(t, err, redfish.ErrConflict)
-	require.Equal(t, redfish.TaskRunning, b.taskState(t, first))
-
-	release()
-	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
-	requireDevice(slow, true, redfish.StateEnabled, redfish.HealthOK)
-	repeated, err = insert(slow)
-	require.NoError(t, err)
-	require.Empty(t, repeated, "already inserted, so there is no task")
-	_, err = insert(a)
-	require.ErrorIs(t, err, redfish.ErrConflict)
-	b.eject(t, "node-1")
-	requireDevice("", false, redfish.StateDisabled, redfish.HealthOK)
-}
-
 func TestEjectCancelsAnImport(t *testing.T) {
 	t.Parallel()
 	images, s := startImageServer(t), startCluster(t)

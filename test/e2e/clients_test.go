@@ -68,13 +68,17 @@ func TestEjectIsIdempotent(t *testing.T) {
 	s := serveImages(t)
 	for _, uri := range driveURIs("cp1.node-1") {
 		for _, body := range []any{nil, map[string]any{}} {
-			for _, state := range []string{"full", "empty", "empty"} {
+			for _, state := range []string{"empty", "full", "empty", "empty"} {
 				if state == "full" {
 					require.Equal(t, http.StatusAccepted, p.insert(t, "cp1.node-1", s.URL+"/a.iso").Status)
 					p.waitCd(t, "cp1.node-1", "Enabled")
 				}
+				calls := p.Calls.Load()
 				a := p.Do(t, Admin, http.MethodPost, uri+"/Actions/VirtualMedia.EjectMedia", body)
 				require.Equal(t, http.StatusNoContent, a.Status, "%s at %s: %s", state, uri, a.Text)
+				if state == "empty" {
+					require.Equal(t, calls+liveReads, p.Calls.Load(), "there is nothing to write")
+				}
 				require.Equal(t, false, p.Get(t, Admin, uri)["Inserted"])
 			}
 		}
@@ -86,7 +90,9 @@ func TestDrivesHaveThePropertiesClientsNeed(t *testing.T) {
 	t.Parallel()
 	p, _ := startFastCluster(t, sim.Options{})
 	s := serveImages(t)
-	check := func(state string, want map[string]any) {
+	check := func(state, wantStatus string, want map[string]any) {
+		status, health, _ := p.cdState(t, "cp1.node-1")
+		require.Equal(t, wantStatus, status+" "+health, "Status of the %s drive", state)
 		for _, uri := range driveURIs("cp1.node-1") {
 			body := p.Get(t, Admin, uri)
 			for member, value := range want {
@@ -98,14 +104,14 @@ func TestDrivesHaveThePropertiesClientsNeed(t *testing.T) {
 	}
 	empty := map[string]any{"Image": nil, "ImageName": nil, "Inserted": false, "ConnectedVia": "NotConnected"}
 	full := map[string]any{"Image": s.URL + "/slow/agent.iso?arch=x86_64", "ImageName": "agent.iso", "Inserted": true, "ConnectedVia": "URI", "WriteProtected": true}
-	check("new", empty)
+	check("new", "Disabled OK", empty)
 	p.insert(t, "cp1.node-1", full["Image"].(string))
-	check("importing", full)
+	check("importing", "Starting OK", full)
 	close(s.released)
 	p.waitCd(t, "cp1.node-1", "Enabled")
-	check("full", full)
+	check("full", "Enabled OK", full)
 	p.eject(t, "cp1.node-1")
-	check("ejected", empty)
+	check("ejected", "Disabled OK", empty)
 }
 
 // Tacklebox retries InsertMedia up to three times if the response is slow.
@@ -114,7 +120,7 @@ func TestARepeatedInsertIsHarmless(t *testing.T) {
 	p, cluster := startFastCluster(t, sim.Options{})
 	s := serveImages(t)
 	image, before := s.URL+"/slow/agent.iso", importObjects(t, cluster, "cp1")
-	insert := func(status int) {
+	insert := func(status int) (monitor string) {
 		var sending sync.WaitGroup
 		responses := make([]Response, 4)
 		for i := range responses {
@@ -125,11 +131,15 @@ func TestARepeatedInsertIsHarmless(t *testing.T) {
 			require.Equal(t, status, a.Status, a.Text)
 			require.Equal(t, responses[0].Header.Get("Location"), a.Header.Get("Location"), "all requests share one task")
 		}
+		return responses[0].Header.Get("Location")
 	}
-	insert(http.StatusAccepted)
+	monitor := insert(http.StatusAccepted)
+	require.Equal(t, monitor, insert(http.StatusAccepted), "later requests join it too")
+	require.Equal(t, http.StatusConflict, p.insert(t, "cp1.node-1", s.URL+"/another.iso").Status)
+	require.Equal(t, "Running", p.Get(t, Admin, strings.Replace(monitor, "TaskMonitors", "Tasks", 1))["TaskState"])
 	close(s.released)
 	p.waitCd(t, "cp1.node-1", "Enabled")
-	insert(http.StatusNoContent)
+	require.Empty(t, insert(http.StatusNoContent))
 	require.Len(t, importObjects(t, cluster, "cp1"), len(before)+2, "one DataVolume and its PVC")
 	p.eject(t, "cp1.node-1")
 }
