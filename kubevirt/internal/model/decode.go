@@ -121,7 +121,7 @@ func (w *WireVMI) Convert() (*VMI, error) {
 	s := &w.Status
 	r := &VMI{
 		Meta: id, Hardware: w.Spec.hardware(), Phase: intern(s.Phase), Node: intern(s.NodeName), Conditions: convertConditions(s.Conditions),
-		Topology: Topology{s.Topology.Sockets, s.Topology.Cores, s.Topology.Threads}, Memory: int64(s.Memory.GuestCurrent), GuestOS: intern(s.GuestOS.PrettyName),
+		Topology: topologyOf(s.Topology.Sockets, s.Topology.Cores, s.Topology.Threads), Memory: int64(s.Memory.GuestCurrent), GuestOS: intern(s.GuestOS.PrettyName),
 	}
 	r.probesReadiness = w.Spec.ReadinessProbe != nil
 	if a := w.Metadata.Annotations; a != nil {

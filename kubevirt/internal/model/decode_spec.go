@@ -151,9 +151,8 @@ func (v *wireVolume) isHotpluggable() bool {
 // topology returns the configured CPU topology. The default is one socket per CPU of the limits or requests, or else
 // one CPU (pkg/virt-launcher/virtwrap/converter/vcpu).
 func (d *wireDomain) topology() Topology {
-	c := &d.CPU
-	if c.Sockets != 0 || c.Cores != 0 || c.Threads != 0 {
-		return Topology{max(c.Sockets, 1), max(c.Cores, 1), max(c.Threads, 1)}
+	if t := topologyOf(d.CPU.Sockets, d.CPU.Cores, d.CPU.Threads); t.IsSet() {
+		return t
 	}
 	for _, n := range []wireQuantity{d.Resources.Limits.CPU, d.Resources.Requests.CPU} {
 		if n > 0 {

@@ -89,6 +89,19 @@ func TestVMIIsDecoded(t *testing.T) {
 	require.Equal(t, want, mustDecode[WireVMI, *VMI](t, readTestdata(t, "vmi-running.json")))
 }
 
+// KubeVirt copies an incomplete topology from the spec to the status.
+func TestCountsThatAVMIsTopologyOmitsAreOne(t *testing.T) {
+	for reported, want := range map[string]Topology{
+		`{}`:                      {},
+		`{"sockets":2}`:           {2, 1, 1},
+		`{"sockets":2,"cores":4}`: {2, 4, 1},
+		`{"cores":4}`:             {1, 4, 1},
+	} {
+		vmi := mustDecode[WireVMI, *VMI](t, `{"metadata":{"resourceVersion":"1"},"status":{"currentCPUTopology":`+reported+`}}`)
+		require.Equal(t, want, vmi.Topology, reported)
+	}
+}
+
 func TestPVCSizeIsItsCapacityOrRequest(t *testing.T) {
 	bound := mustDecode[WirePVC, *PVC](t, readTestdata(t, "pvc.json"))
 	require.Equal(t, Key{"cp1", "node-0-root"}, bound.Key)

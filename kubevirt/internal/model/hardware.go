@@ -66,6 +66,14 @@ const NoPVC = "(none)"
 // Topology is sockets, cores per socket and threads per core.
 type Topology struct{ Sockets, Cores, Threads int32 }
 
+// topologyOf counts an omitted number as one, as KubeVirt does. The result is not set if all are omitted.
+func topologyOf(sockets, cores, threads int32) Topology {
+	if sockets == 0 && cores == 0 && threads == 0 {
+		return Topology{}
+	}
+	return Topology{max(sockets, 1), max(cores, 1), max(threads, 1)}
+}
+
 func (t Topology) IsSet() bool { return t.Sockets > 0 }
 
 // Disk is a disk, LUN or CD-ROM with its volume.
