@@ -81,6 +81,8 @@ type planeCache struct {
 	logins logins
 	// userData holds the last check of the members' user data Secrets.
 	userData userDataCheck
+	// importErrors holds the last error of each DataVolume's importer, which CDI clears whenever it tries again.
+	importErrors map[types.UID]string
 	// lastErr is the API error to report until lastErrUntil.
 	lastErr      error
 	lastErrUntil time.Time
@@ -210,7 +212,10 @@ func (r *Reconciler) cacheFor(plane *v1alpha1.VirtualizedControlPlane) *planeCac
 	c, _ := cached.(*planeCache)
 	identityNamespace := cmp.Or(plane.Annotations[markers.IdentityNamespace], plane.Namespace)
 	if c == nil || c.uid != plane.UID || c.generation != plane.Generation || c.identityNamespace != identityNamespace {
-		c = &planeCache{uid: plane.UID, generation: plane.Generation, identityNamespace: identityNamespace, synced: map[string]string{}}
+		c = &planeCache{
+			uid: plane.UID, generation: plane.Generation, identityNamespace: identityNamespace,
+			synced: map[string]string{}, importErrors: map[types.UID]string{},
+		}
 		c.desired, c.invalid = desiredVMs(plane)
 		r.caches.Store(key, c)
 	}

@@ -27,7 +27,17 @@ func (s *scope) readVolumes(ctx context.Context) error {
 	err := s.Client.List(ctx, &list, client.InNamespace(s.Plane.Namespace), client.MatchingLabels(vmpolicy.Labels(s.Plane.Name)), client.UnsafeDisableDeepCopy)
 	s.volumes = slices.DeleteFunc(list.Items, func(v cdiv1.DataVolume) bool { return v.Labels[markers.Member] == "" })
 	slices.SortFunc(s.volumes, func(a, b cdiv1.DataVolume) int { return cmp.Compare(a.Name, b.Name) })
+	s.rememberImportErrors()
 	return err
+}
+
+func (s *scope) rememberImportErrors() {
+	for i := range s.volumes {
+		v := &s.volumes[i]
+		if message := failedCondition(v, cdiv1.DataVolumeRunning).Message; message != "" && hasFailed(v) {
+			s.importErrors[v.UID] = imagesource.Scrub(message)
+		}
+	}
 }
 
 // ensureVolumes creates a member's missing DataVolumes, unless that would hide the loss of its data. It rejects a foreign
@@ -165,15 +175,11 @@ func (s *scope) unusableVolume() (reason, message string) {
 		if s.desired[v.Labels[markers.Member]] == nil || isUsable(v) {
 			continue
 		}
-		importer := failedCondition(v, cdiv1.DataVolumeRunning)
-		cause := imagesource.Scrub(cmp.Or(importer.Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
+		cause := imagesource.Scrub(cmp.Or(failedCondition(v, cdiv1.DataVolumeRunning).Message, failedCondition(v, cdiv1.DataVolumeBound).Message))
 		if isSealed(v) && s.Claims[v.Name] == nil {
 			cause = "its PersistentVolumeClaim is gone; restore that, or delete the DataVolume to start from the image"
 		} else if hasFailed(v) {
-			if importer.Message == "" { // it is being retried
-				cause = "see its Events"
-			}
-			return v1alpha1.ReasonImportFailed, "failed to populate DataVolume " + v.Name + ": " + cause
+			return v1alpha1.ReasonImportFailed, "failed to populate DataVolume " + v.Name + ": " + cmp.Or(s.importErrors[v.UID], "see its Events")
 		}
 		message = cmp.Or(message, strings.TrimSuffix("DataVolume "+v.Name+" is not ready: "+cause, ": "))
 	}

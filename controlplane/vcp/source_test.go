@@ -83,6 +83,21 @@ func TestFailedImportShowsItsCauseWithoutSecrets(t *testing.T) {
 	require.Equal(t, `failed to populate DataVolume prod-0-root: Get "http://first": refused`, s.requireCondition(v1alpha1.Provisioned, "False", "ImportFailed"))
 }
 
+func TestFailedImportKeepsItsCauseWhileItIsRetried(t *testing.T) {
+	s := newImportEnv(t)
+	modify(s, rootClaim, func(v *cdiv1.DataVolume) {
+		v.Status.Conditions = []cdiv1.DataVolumeCondition{{Type: cdiv1.DataVolumeRunning, Status: corev1.ConditionFalse, Reason: "Error", Message: "got 404"}}
+	})
+	s.settle()
+	s.setImporter(corev1.ConditionTrue)
+	require.Equal(t, "failed to populate DataVolume prod-0-root: got 404", s.requireCondition(v1alpha1.Provisioned, "False", "ImportFailed"))
+	require.Equal(t, "failed to populate DataVolume prod-0-root: got 404", s.requireCondition(v1alpha1.Stalled, "True", "ImportFailed"))
+
+	s.reconciler.caches.Clear() // as in a restart
+	s.settle()
+	require.Equal(t, "failed to populate DataVolume prod-0-root: see its Events", s.requireCondition(v1alpha1.Provisioned, "False", "ImportFailed"))
+}
+
 func TestCorrectedSourceRecreatesAnUnfinishedDiskWithoutConfirmation(t *testing.T) {
 	s := newImportEnv(t)
 	require.Equal(t, v1alpha1.DataBlank, s.plane().Status.Members[0].Data)
