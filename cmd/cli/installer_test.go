@@ -32,7 +32,7 @@ func TestSnippetsAndBootValidateArgumentsBeforeConnecting(t *testing.T) {
 		"snippets abi -l a --username u":                          "must be used together",
 		"snippets abi prod --username u --password-file doc.go":   "requires --selector",
 		"snippets abi -l a --username u:v --password-file doc.go": "--username must be",
-		"snippets abi -l a --username u --password-file absent":   "--password-file: open absent",
+		"snippets abi -l a --username u --password-file absent":   "--password-file: cannot open the file: no such file",
 		"snippets abi prod --ca-file doc.go":                      "no PEM certificate",
 		"snippets abi prod --ca-file a --insecure":                "mutually exclusive",
 		"boot prod":                                               "--iso is required",

@@ -1,6 +1,9 @@
 package cmdutil
 
 import (
+	"errors"
+	"fmt"
+	"io/fs"
 	"os"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
@@ -9,8 +12,10 @@ import (
 
 // ReadSecretFile returns the text of a file with a token or password.
 func ReadSecretFile(path string) (string, error) {
-	file, err := os.Open(path) //nolint:gosec // the user chooses the path
-	if err != nil {
+	file, err := os.Open(path)                                //nolint:gosec // the user chooses the path
+	if failure, ok := errors.AsType[*fs.PathError](err); ok { // without the path, which may be the secret itself by mistake
+		return "", fmt.Errorf("cannot open the file: %w", failure.Err)
+	} else if err != nil {
 		return "", err
 	}
 	defer func() { _ = file.Close() }()
