@@ -130,6 +130,9 @@ func (b *bootOperation) bootImage(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if wasInterrupted := errors.Is(ctx.Err(), context.Canceled); wasInterrupted {
+		return errors.New(tooLateToCancel + "the VM has started; to stop it, use `kubevirt-redfish power off --force`")
+	}
 	b.report(b.describeStart(state))
 	return nil
 }

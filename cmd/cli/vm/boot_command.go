@@ -29,8 +29,9 @@ lists the risks and asks whether to continue. Without a terminal, it refuses
 unless you name the risks in --accept-risk. If another such risk comes up before
 the ISO has been imported, the boot fails for that VM and leaves it as it is.
 
-Press Ctrl-C to cancel the boot. When --timeout passes, the command only stops
-waiting and the boot goes on, unless a local file is still being uploaded.`
+Press Ctrl-C to cancel the boot of the VMs that have not started yet. When
+--timeout passes, the command only stops waiting and the boot goes on, unless a
+local file is still being uploaded.`
 
 // NewBootCommand returns the command boot.
 func NewBootCommand(factory cmdutil.Factory) *cobra.Command {

@@ -172,6 +172,8 @@ func (b *bootOperation) leaveTask(ctx context.Context, monitor string, failure e
 	}
 }
 
+const tooLateToCancel = "it is too late to cancel the boot: "
+
 // cancelTask describes the outcome.
 func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
 	ctx, release := b.client.Reserve(context.WithoutCancel(ctx)) // the other VMs may all be cancelling too
@@ -183,7 +185,7 @@ func (b *bootOperation) cancelTask(ctx context.Context, monitor string) string {
 	case err == nil:
 		return "the boot was cancelled"
 	case bmcclient.HasStatus(err, http.StatusConflict):
-		return "it is too late to cancel the boot: " + err.Error()
+		return tooLateToCancel + err.Error()
 	default:
 		b.mayContinue = true
 		return "failed to cancel the boot, so the VM may still start from the ISO: " + err.Error()

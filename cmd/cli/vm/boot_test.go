@@ -81,6 +81,26 @@ func TestCtrlCCancelsTheBoot(t *testing.T) {
 	s.requireUntouched(t)
 }
 
+func TestCtrlCAfterTheStartSaysThatTheVMKeepsRunning(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	var hasBooted atomic.Bool
+	s := newTestEnv(t, func(r *http.Request) int {
+		if isBoot(r) {
+			hasBooted.Store(true)
+		}
+		if awaitsFirmware := hasBooted.Load() && strings.HasSuffix(r.URL.Path, "/Systems/default.prod-0"); awaitsFirmware {
+			interrupt()
+			return http.StatusServiceUnavailable
+		}
+		return 0
+	})
+	out := s.runWith(ctx, t, "boot vm/prod-0 --iso "+s.iso)
+	require.Contains(t, out, "it is too late to cancel the boot: the VM has started; to stop it, use `kubevirt-redfish power off --force`")
+	require.Contains(t, out, "error: failed to boot prod-0")
+	s.waitForCDBoot(t, 0)
+}
+
 // expiry is a context whose deadline passes when the test closes the channel.
 type expiry chan struct{}
 
@@ -107,6 +127,9 @@ func TestTimeoutEndsOnlyTheWait(t *testing.T) {
 	})
 	require.Contains(t, s.runWith(timeout, t, "boot vm/prod-0 --iso "+s.images+"/slow.iso"), "the BMC will still start the VM")
 	require.Regexp(t, `prod-0 +Off,BootPending +- `, s.run(t, "list -n default"))
+	require.Contains(t, s.run(t, "power status vm/prod-0 -o yaml"), "bootPending: true")
+	require.Regexp(t, `prod-0 +Off +-\n`, s.run(t, "power status vm/prod-0"))
+	require.Contains(t, s.stderr.String(), "prod-0: Warning: A boot from an ISO is pending")
 	close(s.slow)
 	s.waitForCDBoot(t, 0)
 	poll.Until(t, func() bool { return !strings.Contains(s.run(t, "list -n default"), "BootPending") }, poll.Timeout, pollInterval)

@@ -15,7 +15,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // PowerReport is the output of the command power status.
@@ -29,6 +31,8 @@ type MemberPower struct {
 	Namespace  string `json:"namespace,omitempty"`
 	Name       string `json:"name"`
 	PowerState string `json:"powerState"`
+	// BootPending is true if the VM will start or restart once an ISO has been imported.
+	BootPending bool `json:"bootPending,omitempty"`
 	// Image is the inserted ISO.
 	Image      string `json:"image,omitempty"`
 	BMCAddress string `json:"bmcAddress"`
@@ -36,6 +40,17 @@ type MemberPower struct {
 	NextBoot []string `json:"nextBoot,omitempty"`
 	// Conditions say, among other things, if PowerState is only the last that the server has seen.
 	Conditions []bmcaccess.Condition `json:"conditions,omitempty"`
+}
+
+// problems returns what qualifies the VM's row in the table.
+func (m MemberPower) problems() []bmcaccess.Condition {
+	if !m.BootPending {
+		return m.Conditions
+	}
+	return append(slices.Clip(m.Conditions), bmcaccess.Condition{
+		Severity: string(redfish.HealthWarning), Message: "A boot from an ISO is pending, which will start or restart the VM.",
+		Resolution: "To cancel it, use `kubevirt-redfish eject`.",
+	})
 }
 
 // readPower fails unless all VMs' BMCs answer.
@@ -64,7 +79,7 @@ func (vms targets) reportPower(summaries []bmcaccess.Summary) (report PowerRepor
 		}
 		m := MemberPower{
 			Name: t.Name, PowerState: system.Power(), BMCAddress: t.access.Published,
-			NextBoot: system.Oem.KubeVirt.NextBoot, Conditions: system.Status.Conditions,
+			BootPending: system.Oem.KubeVirt.Has(risk.BootPending), NextBoot: system.Oem.KubeVirt.NextBoot, Conditions: system.Status.Conditions,
 		}
 		for _, drive := range system.VirtualMedia.Members {
 			if drive.ID == driveID && drive.Inserted {
@@ -82,7 +97,7 @@ func (r PowerReport) write(cmd *cobra.Command, format cmdutil.Format, title stri
 	if isTable := format == cmdutil.Text || format == cmdutil.Wide; isTable {
 		var problems bmcaccess.Problems
 		for _, m := range r.Members {
-			problems.Add(path.Join(m.Namespace, m.Name), m.Conditions)
+			problems.Add(path.Join(m.Namespace, m.Name), m.problems())
 		}
 		problems.Print(cmd.ErrOrStderr())
 	}
