@@ -172,9 +172,12 @@ func (s *Store) ProbeTargets(exclude model.Key) []*model.Machine {
 	var list []*model.Machine
 	perNamespace := map[string]int{}
 	for k, m := range s.machines {
-		if k != exclude && m.VM != nil && m.VM.Deleted.IsZero() && perNamespace[k.Namespace] < maxProbeTargetsPerNamespace && len(list) < maxProbeTargets {
+		if k != exclude && m.VM != nil && m.VM.Deleted.IsZero() && perNamespace[k.Namespace] < maxProbeTargetsPerNamespace {
 			perNamespace[k.Namespace]++
 			list = append(list, m)
+		}
+		if len(list) == maxProbeTargets {
+			break
 		}
 	}
 	return list
