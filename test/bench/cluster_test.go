@@ -25,7 +25,7 @@ func startCluster(t testing.TB, m fleet) (kubeconfig string) {
 }
 
 // serveCluster is the stub API server role. It serves paginated lists of pre-encoded objects over HTTP/2, and idle
-// watches. It reports its URL and its certificate.
+// watches, and accepts dry runs. It reports its URL and its certificate.
 func serveCluster(ctx context.Context, args []string, report func(any)) {
 	m := parseFleet(args)
 	router := http.NewServeMux()
@@ -35,7 +35,13 @@ func serveCluster(ctx context.Context, args []string, report func(any)) {
 			serveListOrWatch(ctx, w, r, objects[r.PathValue("namespace")])
 		})
 	}
+	// Without an answer, the server would keep retrying the detection of KubeVirt's capabilities in every namespace.
+	router.HandleFunc("PATCH /apis/kubevirt.io/v1/namespaces/{namespace}/virtualmachines/{name}", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = w.Write([]byte(m.placeholders(0).Replace(vmKind.template)))
+	})
 	for _, emptyPath := range []string{
+		"/apis/kubevirt.io/v1/kubevirts",
 		"/api/v1/namespaces/{namespace}/persistentvolumeclaims",
 		"/api/v1/namespaces/{namespace}/events",
 		"/apis/cdi.kubevirt.io/v1beta1/namespaces/{namespace}/datavolumes",
