@@ -1,10 +1,7 @@
 package cmdutil
 
 import (
-	"errors"
-	"fmt"
-	"io/fs"
-	"os"
+	"bytes"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
@@ -12,14 +9,11 @@ import (
 
 // ReadSecretFile returns the text of a file with a token or password.
 func ReadSecretFile(path string) (string, error) {
-	file, err := os.Open(path)                                //nolint:gosec // the user chooses the path
-	if failure, ok := errors.AsType[*fs.PathError](err); ok { // without the path, which may be the secret itself by mistake
-		return "", fmt.Errorf("cannot open the file: %w", failure.Err)
-	} else if err != nil {
+	content, err := inputfile.ReadSecretFile(path)
+	if err != nil {
 		return "", err
 	}
-	defer func() { _ = file.Close() }()
-	return inputfile.Secret(file)
+	return inputfile.Secret(bytes.NewReader(content))
 }
 
 // ReadPasswordFile also rejects a password that the server would.

@@ -31,8 +31,11 @@ var consentWords = []string{"yes", "force"}
 // SuggestFlag adds the nearest flag to the error about an unknown one.
 func SuggestFlag(cmd *cobra.Command, err error) error {
 	unknown, ok := errors.AsType[*pflag.NotExistError](err)
-	if !ok || unknown.GetSpecifiedShortnames() != "" {
+	if !ok {
 		return err
+	}
+	if unknown.GetSpecifiedShortnames() != "" { // pflag would print the rest of the argument, and other programs take -pPASSWORD
+		return fmt.Errorf("unknown shorthand flag: -%s", unknown.GetSpecifiedName())
 	}
 	if slices.Contains(consentWords, unknown.GetSpecifiedName()) && cmd.Flags().Lookup("accept-risk") != nil {
 		return fmt.Errorf("%w; to go ahead despite a risk, use --accept-risk with the ID that the refusal names", err)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"strings"
 	"unicode/utf8"
@@ -51,6 +52,16 @@ func ReadFile(path string, limit int) ([]byte, error) {
 	}
 	defer func() { _ = file.Close() }()
 	return Read(file, limit)
+}
+
+// ReadSecretFile is [ReadFile] for the content that [Secret] decodes. The error leaves out the path,
+// which may be the secret itself by mistake.
+func ReadSecretFile(path string) ([]byte, error) {
+	content, err := ReadFile(path, MaxSecretBytes)
+	if failure, ok := errors.AsType[*fs.PathError](err); ok {
+		return nil, fmt.Errorf("cannot %s the file: %w", failure.Op, failure.Err)
+	}
+	return content, err
 }
 
 func sizeError(limit int) error {

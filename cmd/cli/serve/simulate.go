@@ -128,7 +128,7 @@ type secretFile struct {
 }
 
 func readSecretFile(flag, path string, logger *slog.Logger) (secretFile, error) {
-	content, err := inputfile.ReadFile(path, inputfile.MaxSecretBytes)
+	content, err := inputfile.ReadSecretFile(path)
 	if err != nil {
 		return secretFile{}, flagProblem(flag, err)
 	}
