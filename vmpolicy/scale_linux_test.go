@@ -136,7 +136,7 @@ func cpuTime(b *testing.B) time.Duration {
 // BenchmarkLintOfTenTimesTheControlPlanes compares one namespace of 1,000 control planes with ten runs on 100 others each.
 // Both sides thus read as much memory, and the processor's caches favour neither.
 func BenchmarkLintOfTenTimesTheControlPlanes(b *testing.B) {
-	const rounds = 10
+	const rounds = 25
 	defer debug.SetGCPercent(debug.SetGCPercent(-1)) // one collection would outweigh a run
 	for name, layout := range layouts {
 		b.Run(name, func(b *testing.B) {
@@ -153,14 +153,15 @@ func BenchmarkLintOfTenTimesTheControlPlanes(b *testing.B) {
 				}
 				return (cpuTime(b) - start) / time.Duration(len(all))
 			}
-			fastestSmall, fastestLarge := time.Hour, time.Hour
+			// On a shared host even CPU time varies by half. Sums of alternating runs cancel that, but one lucky run decides a minimum.
+			var totalSmall, totalLarge time.Duration
 			for range rounds {
-				fastestSmall = min(fastestSmall, measure(small...))
-				fastestLarge = min(fastestLarge, measure(large))
+				totalSmall += measure(small...)
+				totalLarge += measure(large)
 			}
-			growth := float64(fastestLarge) / float64(fastestSmall)
+			growth := float64(totalLarge) / float64(totalSmall)
 			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(fastestLarge.Seconds(), "cpu-s")
+			b.ReportMetric(totalLarge.Seconds()/rounds, "cpu-s")
 			b.ReportMetric(growth, "x-100-planes")
 			require.LessOrEqual(b, growth, float64(maxGrowth))
 		})
