@@ -54,9 +54,12 @@ func (g GeneratedVM) ReadVMI(ctx context.Context, virt kubevirtclient.Interface)
 // StoredVM is a VM with the server's annotations, decoded without the server's code.
 type StoredVM struct {
 	*virtv1.VirtualMachine
-	PowerOn struct{ State string }
-	Boot    struct{ Enabled, Target, Instance string }
-	Cd      struct{ State, Image string }
+	PowerOn struct {
+		State, Graceful string
+		NoStopRequest   bool
+	}
+	Boot struct{ Enabled, Target, Instance string }
+	Cd   struct{ State, Image string }
 }
 
 // DecodeStoredVM decodes the annotations. Absent ones read as no override and an empty drive.

@@ -113,7 +113,10 @@ func (s *subject) record(op porcupine.Operation) {
 // storedIntent decodes a VM. Under run strategy Manual only the VMI tells whether it is on.
 func storedIntent(vm e2e.StoredVM) intent {
 	seen := intent{override: vm.Boot.Enabled + " " + vm.Boot.Target}
+	// A concurrent ForceOff may reach the previous guest after the start was stored. It then wins, but the record says so only later.
+	mayBeOverruled := vm.PowerOn.State == "waiting" && (vm.PowerOn.Graceful != "" || vm.PowerOn.NoStopRequest)
 	switch strategy := *vm.Spec.RunStrategy; {
+	case mayBeOverruled:
 	case strategy == virtv1.RunStrategyAlways, vm.PowerOn.State == "waiting":
 		seen.power = on
 	case strategy == virtv1.RunStrategyHalted:
