@@ -51,6 +51,19 @@ func TestTheKubeconfigIsBlamedOnlyIfItMayBeTheCause(t *testing.T) {
 	}
 }
 
+func TestTheKubeconfigIsNotBlamedForAMistakeOnTheCommandLine(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	for flag, mistake := range map[string]string{
+		"--iso":     "boot vm/prod-0 --insecure --iso " + writeFile(t, []byte("no image")),
+		"--ca-file": "power status vm/prod-0 --ca-file " + writeFile(t, []byte("no certificate")),
+	} {
+		out := requireLine(t, s.factory(), mistake+" -u admin --bmc-url "+s.secure.URL, cmdutil.ExitUsage)
+		require.Contains(t, out, flag+": ")
+		require.NotContains(t, out, cmdutil.URLVariable)
+	}
+}
+
 func TestAnUntrustedCertificateGetsTheHintThatFitsTheFlags(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

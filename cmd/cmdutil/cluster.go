@@ -58,7 +58,9 @@ func (f Factory) WithCluster(cmd *cobra.Command, command ClusterCommand) *cobra.
 				defer func() { command.BMC.finder.Close() }()
 			}
 			if err = command.run(ctx, cmd, connection, args); err != nil && command.BMC != nil {
-				command.BMC.WarnOfOtherCluster(cmd, connection)
+				if ExitCode(err) != ExitUsage { // a mistake on the command line is one in any cluster
+					command.BMC.WarnOfOtherCluster(cmd, connection)
+				}
 				return command.BMC.Explain(err)
 			}
 			return err
