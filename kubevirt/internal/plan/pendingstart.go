@@ -22,7 +22,8 @@ func pendingStartStep(m *model.Machine, in Input) Step {
 	case !start.IsWaiting(), start.IsNewerFormat(), !m.VM.Deleted.IsZero():
 		return Step{}
 	case m.WasStoppedSince(start.Baseline):
-		return endStart(m, record.StartCancelled, remedy.Without("Cancelled, because the VM was stopped through Kubernetes."), in.Now)
+		// A concurrent ForceOff leaves the same trace as a stop through Kubernetes.
+		return endStart(m, record.StartCancelled, remedy.Without("Cancelled, because the VM was stopped through Kubernetes or by a concurrent ForceOff."), in.Now)
 	case start.IsStopInFlight(in.Now):
 		return Step{Due: start.NotBefore}
 	case m.BootAction().Is(model.ActionCancelling): // the template still boots the image
