@@ -35,7 +35,7 @@ type Options struct {
 	Agent       time.Duration `json:"agent"`       // from boot until the guest agent connects
 	Shutdown    time.Duration `json:"shutdown"`    // guest shutdown time
 	Hotplug     time.Duration `json:"hotplug"`     // per hotplug phase
-	ImportRetry time.Duration `json:"importRetry"` // delay before retrying a failed import
+	ImportRetry time.Duration `json:"importRetry"` // first delay before retrying a failed import
 }
 
 // DefaultOptions returns delays that keep tests fast but tolerate a loaded two-core machine.

@@ -142,7 +142,7 @@ func optionFlags(fs *flag.FlagSet, o *lab.Options) {
 		{"agent", &o.Agent, "time from boot until the guest agent connects"},
 		{"shutdown", &o.Shutdown, "guest shutdown time"},
 		{"hotplug", &o.Hotplug, "duration of each hotplug phase"},
-		{"import-retry", &o.ImportRetry, "delay before retrying a failed import"},
+		{"import-retry", &o.ImportRetry, "first delay before retrying a failed import"},
 	} {
 		fs.DurationVar(f.value, f.name, *f.value, f.usage)
 	}

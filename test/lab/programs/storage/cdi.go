@@ -62,8 +62,8 @@ type CDI struct {
 	imports     imports
 }
 
-// NewCDI registers informers with factory, which the caller must start before Run. retry is the delay after a failed
-// import, and upNodes returns the nodes that can run an importer.
+// NewCDI registers informers with factory, which the caller must start before Run. retry is the delay after an import's
+// first failure, and upNodes returns the nodes that can run an importer.
 func NewCDI(kube kubernetes.Interface, dyn dynamic.Interface, factory informers.SharedInformerFactory, retry time.Duration, upNodes func() []string) (*CDI, error) {
 	pvcs, classes := factory.Core().V1().PersistentVolumeClaims().Informer(), factory.Storage().V1().StorageClasses().Informer()
 	c := &CDI{kube: kube, dyn: dyn, retry: retry, upNodes: upNodes, pvcs: pvcs.GetStore(), classes: classes.GetStore(),

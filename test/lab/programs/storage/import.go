@@ -17,11 +17,17 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/lab/programs/guest"
 )
 
-const progressPeriod = 500 * time.Millisecond
+const (
+	progressPeriod = 500 * time.Millisecond
+	// maxBackOff is the longest delay between attempts, as a multiple of the first: 5 minutes with the kubelet's 10 seconds.
+	maxBackOff = 30
+)
 
-// importHTTP retries the download until it succeeds, the checksum mismatches or ctx is done.
+// importHTTP retries the download until it succeeds, the checksum mismatches or ctx is done. It backs off as the
+// kubelet does for an importer pod. Each attempt changes the VM's status, and a VM that never stops changing would fail
+// every write that has a resourceVersion precondition on a busy machine.
 func (c *CDI) importHTTP(ctx context.Context, dv *unstructured.Unstructured, pvc *corev1.PersistentVolumeClaim, src map[string]any) {
-	for {
+	for delay := c.retry; ; delay = min(2*delay, maxBackOff*c.retry) {
 		c.reportStatus(ctx, dv, func(s status) {
 			s["phase"], s["claimName"] = "ImportInProgress", pvc.Name
 			if s["restartCount"] == nil {
@@ -56,7 +62,7 @@ func (c *CDI) importHTTP(ctx context.Context, dv *unstructured.Unstructured, pvc
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(c.retry):
+		case <-time.After(delay):
 		}
 	}
 }

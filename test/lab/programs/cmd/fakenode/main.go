@@ -35,7 +35,7 @@ func main() {
 func run(ctx context.Context) error {
 	var o node.Options
 	kubeconfig := flag.String("kubeconfig", "", "administrator's kubeconfig, also used to impersonate virt-handler")
-	importRetry := flag.Duration("import-retry", time.Second, "delay before retrying a failed import")
+	importRetry := flag.Duration("import-retry", time.Second, "first delay before retrying a failed import")
 	flag.StringVar(&o.PKI, "pki", "", "directory with virt-handler's certificates")
 	flag.IntVar(&o.Nodes, "nodes", 3, "number of nodes")
 	flag.IntVar(&o.HandlerPort, "handler-port", 0, "port of node-N's virt-handler on 127.0.1.N")
