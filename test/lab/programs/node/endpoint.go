@@ -88,7 +88,7 @@ func (f *Fleet) routes() http.Handler {
 // not to get them.
 func (f *Fleet) withVMI(h vmiHandler) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		vmi := f.vmi(r.PathValue("namespace") + "/" + r.PathValue("name"))
+		vmi := f.startedVMI(r.PathValue("namespace") + "/" + r.PathValue("name"))
 		slog.Info("virt-handler request", "method", r.Method, "path", r.URL.Path)
 		switch {
 		case vmi == nil:
@@ -101,6 +101,16 @@ func (f *Fleet) withVMI(h vmiHandler) http.HandlerFunc {
 			h(w, r, vmi)
 		}
 	}
+}
+
+// startedVMI gives the cache time to see that the VMI has started. virt-api forwards requests only for a running VMI,
+// so one that is still Scheduled means that the cache is behind this node's own update.
+func (f *Fleet) startedVMI(key string) (vmi *v1.VirtualMachineInstance) {
+	_ = wait.ExponentialBackoff(cacheBackoff, func() (bool, error) { // the caller checks the phase
+		vmi = f.vmi(key)
+		return vmi == nil || vmi.Status.Phase != v1.Scheduled, nil
+	})
+	return vmi
 }
 
 func serveAccepted(w http.ResponseWriter, _ *http.Request, _ *v1.VirtualMachineInstance) {
@@ -127,11 +137,12 @@ func (f *Fleet) serveUnpause(w http.ResponseWriter, r *http.Request, vmi *v1.Vir
 	})
 }
 
-var conflictBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5}
+// cacheBackoff paces a wait for the cache to catch up.
+var cacheBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5}
 
 // updateVMI edits the cached VMI and writes it. On a conflict it retries until the cache has caught up.
 func (f *Fleet) updateVMI(w http.ResponseWriter, r *http.Request, vmi *v1.VirtualMachineInstance, edit func(*v1.VirtualMachineInstance)) {
-	err := retry.OnError(conflictBackoff, apierrors.IsConflict, func() error {
+	err := retry.OnError(cacheBackoff, apierrors.IsConflict, func() error {
 		current := f.vmi(vmi.Namespace + "/" + vmi.Name)
 		if current == nil || current.UID != vmi.UID {
 			return fmt.Errorf("VMI %s is gone", vmi.Name)
