@@ -25,7 +25,7 @@ import (
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
 
-// removedDefaults are deliberate differences from the baseline. Each has a step in docs/reference/upgrade-notes.md.
+// removedDefaults are deliberate differences from the baseline. Each has a step in docs/reference/release-notes.md.
 var removedDefaults = []string{
 	"v1alpha1.spec.bmc.resetProtection", // Warn let a reset end quorum during a drain
 }

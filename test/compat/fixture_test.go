@@ -73,7 +73,7 @@ func (r release) read(t *testing.T, name string) string {
 	return string(data)
 }
 
-// serverConfig returns server.yaml after the step in docs/reference/upgrade-notes.md: an administrator names their role.
+// serverConfig returns server.yaml after the step in docs/reference/release-notes.md: an administrator names their role.
 func (r release) serverConfig(t *testing.T) string {
 	t.Helper()
 	return strings.Replace(r.read(t, "server.yaml"), `chassis: ["*"]`, `role: Administrator, chassis: ["*"]`, 1)

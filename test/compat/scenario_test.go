@@ -32,7 +32,7 @@ type step struct {
 }
 
 // corrections change what the scenarios expect, because their files are never edited. Each has its reason here, and a step in
-// docs/reference/upgrade-notes.md.
+// docs/reference/release-notes.md.
 var corrections = strings.NewReplacer(
 	// The installer of the second member has rebooted into its disk, which ends a first installation.
 	"{data: FirstInstallation}, {phase: Installing,", "{data: Used}, {phase: Installing,",

@@ -10,7 +10,7 @@ import (
 // correction is a deliberate difference from the baseline. It clears the part of a state that may differ.
 type correction func(setup, *state)
 
-// Each of the corrections has its reason here, and a step in docs/reference/upgrade-notes.md.
+// Each of the corrections has its reason here, and a step in docs/reference/release-notes.md.
 var corrections = []correction{ignoreFallbackToCD}
 
 // ignoreFallbackToCD leaves out the virtual CD behind the disks. The baseline always has it there, where its ISO overwrites
