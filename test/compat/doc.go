@@ -25,8 +25,8 @@
 // The captured cluster is the simulator, extended with the CRDs and their defaults. It has no server-side apply, so the PDBs
 // are created for the controller. A stub stands for a target cluster, and a proxy that refuses further writes to a VM stops
 // its work halfway. The addresses of the image server, the subscriber and the stub are written as 127.0.0.1:18001. Some PVCs
-// of cec4f179 and a2c89964 were given labels and annotations that a cluster sets and their simulators did not. The namespace
-// unconnected of 8442723 is from a second run of that binary, and its times were moved to those of the first.
+// of 0.4.0 and 0.5.0 were given labels and annotations that a cluster sets and their simulators did not. The namespace
+// unconnected of 0.1.0 is from a second run of that binary, and its times were moved to those of the first.
 //
 // Some things are left out. Reset claims, eviction admissions and the Leases of running processes expire within a minute, so
 // a slow machine would miss them. The toleration drain-deadlock is on a launcher pod, which the simulator recreates. Events

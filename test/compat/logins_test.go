@@ -53,7 +53,7 @@ func (u *rollingUpdate) checkCreatedAccounts() {
 	u.requireStatus(http.StatusUnauthorized, append(sessions, harness.Basic("rotated", generated))...)
 }
 
-// checkMember writes a member's entry as controllers up to 52769e8 have stored it, and then with its digest.
+// checkMember writes a member's entry as controllers up to 0.3.0 have stored it, and then with its digest.
 func (u *rollingUpdate) checkMember() {
 	password := rand.Text()
 	hash, err := auth.HashPassword(password)

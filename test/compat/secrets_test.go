@@ -27,7 +27,7 @@ func TestNoProgramLogsASecret(t *testing.T) {
 			if level != lowest {
 				tier.Full(t, "runs every program once more")
 			}
-			c := restoreCluster(t, "cec4f179")
+			c := restoreCluster(t, "0.4.0")
 			c.finishDownload()
 			u := &secretUse{cluster: c, level: "LOG_LEVEL=" + level, secrets: storedSecrets(c.objects)}
 			t.Run("serve", u.serve)

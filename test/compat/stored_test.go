@@ -37,7 +37,7 @@ func checkServerResumes(t *testing.T, r release) {
 // The release's admin had no role, and has created these accounts as an Administrator.
 func TestStoredAccountsKeepTheirRolesWhenTheirCreatorIsAnOperator(t *testing.T) {
 	t.Parallel()
-	const first release = "8442723"
+	const first release = "0.1.0"
 	c := restoreCluster(t, first)
 	server := startServer(t, c, first.path(t, "server.yaml"))
 	client := server.KeepAlive(t)

@@ -35,12 +35,12 @@ func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T
 }
 
 // That release names a network as the spec does. Harvester admits one without a namespace if "default" has one of that name.
-func TestUpgradeOnHarvesterRestartsNoMember_cec4f179(t *testing.T) {
-	upgradeOnHarvester(t, "cec4f179")
+func TestUpgradeOnHarvesterRestartsNoMember_0_4_0(t *testing.T) {
+	upgradeOnHarvester(t, "0.4.0")
 }
 
-func TestUpgradeOnHarvesterRestartsNoMember_81e7ac00(t *testing.T) {
-	upgradeOnHarvester(t, "81e7ac00")
+func TestUpgradeOnHarvesterRestartsNoMember_0_6_0(t *testing.T) {
+	upgradeOnHarvester(t, "0.6.0")
 }
 
 func upgradeOnHarvester(t *testing.T, commit string) {

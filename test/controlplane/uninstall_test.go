@@ -100,28 +100,28 @@ func (p plane) waitManaged() {
 }
 
 // These are the longest tests. As subtests they would queue behind all others, and leave labs idle at the end.
-func TestMembersSurviveUpgradeUninstallAndReinstall_8442723(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "8442723", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_1_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.1.0", "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_380585e(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "380585e", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_2_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.2.0", "Namespace", "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_52769e8(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "52769e8", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_3_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.3.0", "Namespace", "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_cec4f179(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "cec4f179", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_4_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.4.0", "Namespace", "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_a2c89964(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "a2c89964", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_5_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.5.0", "Namespace", "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_81e7ac00(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "81e7ac00", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_0_6_0(t *testing.T) {
+	upgradeUninstallAndReinstall(t, "0.6.0", "Namespace", "VirtualizedControlPlane")
 }
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.

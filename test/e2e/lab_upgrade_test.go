@@ -19,7 +19,7 @@ import (
 // The release is bound in all namespaces. Its values name only the installer's, but it also serves a control plane in another.
 func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) {
 	yieldShippedRole(t)
-	source, program := harness.Release(t, "380585e")
+	source, program := harness.Release(t, "0.2.0")
 	r, other := newRelease(t), newEmptySpace(t)
 	first := r.installRelease(t, source, program)
 	running, session := r.runningVMIs(t), logIn(t, r.vm.Product, Admin, first.password)
@@ -52,7 +52,7 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 
 // These releases confine the server already, and their server has generated the admin password.
 func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
-	for _, commit := range []string{"52769e8", "cec4f179", "a2c89964", "81e7ac00"} {
+	for _, commit := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0"} {
 		t.Run(commit, func(t *testing.T) { upgradeFromConfinedRelease(t, commit) })
 	}
 }
@@ -79,7 +79,7 @@ func upgradeFromConfinedRelease(t *testing.T, commit string) {
 // The nodes keep the image that they have under a tag, so with the same tag the old program runs on.
 func TestLabDoctorNoticesAnUpgradeThatLeftTheOldProgram(t *testing.T) {
 	yieldShippedRole(t)
-	source, program := harness.Release(t, "a2c89964")
+	source, program := harness.Release(t, "0.5.0")
 	r := newRelease(t)
 	r.installRelease(t, source, program)
 

@@ -88,23 +88,6 @@ func unlinkBinary(path string) (_ string, err error) {
 	return descriptor, os.RemoveAll(binaryDir)
 }
 
-// Baseline is the last release. Its interfaces must keep working, and its replicas must run beside new ones.
-const Baseline = "81e7ac00"
-
-// Release extracts a commit from the Git history and builds its program.
-func Release(t testing.TB, commit string) (source string, program Program) {
-	t.Helper()
-	root, err := checkout()
-	require.NoError(t, err)
-	source = t.TempDir()
-	archive := filepath.Join(source, "source.tar")
-	path := filepath.Join(source, "program")
-	Host().In(root).Run(t, "git", "archive", "--output", archive, commit)
-	Host().In(source).Run(t, "tar", "-xf", archive)
-	Host().In(source).Run(t, "go", buildArgs(path, "-trimpath")...)
-	return source, Program(path)
-}
-
 // buildArgs returns the arguments of go that build the program. They repeat the named flags of the test's own build, so that
 // no package is compiled twice.
 func buildArgs(output string, inherited ...string) []string {
