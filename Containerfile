@@ -7,7 +7,8 @@ COPY tools/ui tools/ui
 RUN tools/ui/install.sh
 
 FROM docker.io/library/golang:1.27 AS build
-ARG VERSION=unknown
+# Without it, make works out the version from the copied checkout.
+ARG VERSION
 # The version of Go's FIPS 140-3 module; see docs/reference/tls.md.
 ARG GOFIPS140=off
 WORKDIR /src
@@ -15,7 +16,7 @@ COPY go.mod go.sum go.work ./
 RUN go mod download
 COPY . .
 COPY --from=libraries /src/redfish/ui/lib redfish/ui/lib
-RUN CGO_ENABLED=0 GOFLAGS='-trimpath -tags=consolelibs' make build VERSION=${VERSION}
+RUN CGO_ENABLED=0 GOFLAGS='-trimpath -tags=consolelibs' make build ${VERSION:+VERSION=$VERSION}
 
 FROM scratch
 # The documented deployment mounts its configuration here and starts the image without arguments.

@@ -2,8 +2,8 @@
 GO      ?= go
 # The path of a tool that tools/go.mod pins. It is built on first use.
 tool     = "$$($(GO) tool -C tools -n $(1))"
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
-LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli.version=$(VERSION)
+VERSION := $(shell tools/version.sh)
+LDFLAGS  = -s -w -X github.com/kubevirt-redfish/kubevirt-redfish/internal/version.buildName=$(VERSION)
 HELM    ?= "$$($(GO) tool -C tools/helm -n helm)"
 LAB      = $(GO) run -C test/lab ./cmd/lab
 LAB_DIR ?= $(HOME)/.cache/kubevirt-redfish/lab-state
@@ -387,13 +387,13 @@ dist-tool = "$$($(GO) tool -C tools/dist -n $(1))"
 VULNDB   ?= golang.org/x/vulndb@latest
 DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
 	-go $(GO) -govulncheck "$$($(GO) tool -C tools/vuln -n govulncheck)" -vulndb '$(VULNDB)'
-$(if $(filter push,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
+$(if $(filter push push-chart,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
 
 .PHONY: test-full
 test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-target-processes test-dist ## run all suites but soak, test-neighbours and those with real guests; do this before a release
 
 .PHONY: dist
-dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with VERSION, PLATFORMS, IMAGE and VULNDB (needs npm)
+dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with PLATFORMS, IMAGE and VULNDB (needs npm)
 	$(DIST) -version '$(VERSION)' -platforms '$(PLATFORMS)' -image '$(IMAGE)' -ldflags '$(LDFLAGS)' -helm $(HELM)
 
 .PHONY: vuln
@@ -406,6 +406,11 @@ push: dist ## run dist for Linux and push the image as IMAGE:VERSION (needs no c
 	tmp=$$(mktemp -d) && trap 'rm -r "$$tmp"' EXIT && tar -xf 'dist/kubevirt-redfish_$(VERSION)_oci.tar' -C "$$tmp" && \
 		$(call dist-tool,crane) push "$$tmp" '$(IMAGE):$(VERSION)'
 	@printf 'Set these values in the section image of your values.yaml:\n  repository: %s\n  tag: "%s"\n' '$(IMAGE)' '$(VERSION)'
+
+# Helm names the repository after the chart, so in the image's own directory the chart would replace the image.
+.PHONY: push-chart
+push-chart: push ## run push, and push the chart to charts/kubevirt-redfish beside IMAGE, with flags of helm push in ARGS
+	$(HELM) push 'dist/kubevirt-redfish-$(VERSION).tgz' 'oci://$(dir $(IMAGE))charts' $(ARGS)
 
 .PHONY: image
 image: ## build the container image (needs a container engine)

@@ -2,10 +2,14 @@
 # generate.sh HELM DIR: renders the chart into the kustomize directories of DIR, which is this directory or a copy of it.
 set -eu
 helm=$1
-config_schema=$(cd "$(dirname "$0")/.." && pwd)/schemas/config.schema.json
+root=$(cd "$(dirname "$0")/.." && pwd)
+config_schema=$root/schemas/config.schema.json
 cd "$2"
 rendered=$(mktemp -d)
 trap 'rm -r "$rendered"' EXIT
+
+sed -E "s/^(version|appVersion): .*/\1: $(cat "$root/internal/version/VERSION")/" chart/Chart.yaml >"$rendered/Chart.yaml"
+cp "$rendered/Chart.yaml" chart/Chart.yaml
 
 # A chart cannot refer to files outside it, so it gets copies of the CRDs and of the configuration's schema. The chart
 # supplies the user that this schema requires.

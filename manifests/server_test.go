@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/yaml"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 	"github.com/kubevirt-redfish/kubevirt-redfish/manifests"
 )
 
@@ -90,7 +91,7 @@ func TestKustomizationsListEveryManifest(t *testing.T) {
 	require.NoError(t, err)
 	require.ElementsMatch(t, all, listed)
 	for _, name := range []string{"server/deployment.yaml", "controller/deployment.yaml"} {
-		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, root.Images[0]["name"]+":latest")
+		require.Equal(t, read[appsv1.Deployment](t, name).Spec.Template.Spec.Containers[0].Image, root.Images[0]["name"]+":"+version.Number())
 	}
 	require.Equal(t, root.Images[0]["name"], root.Images[0]["newName"], "an overlay could not match the name")
 }

@@ -10,10 +10,28 @@ on:
 permissions: {}
 
 env:
-  VERSION: ${{ github.ref_name }}
+  TAG: ${{ github.ref_name }}
 
 jobs:
+  notes:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Check the tag against the version, and extract its release notes
+        run: tools/release-notes.sh "$TAG" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$TAG" >notes.md
+      - uses: actions/upload-artifact@v4
+        with:
+          name: notes
+          path: notes.md
+          if-no-files-found: error
+
   ci:
+    needs: notes
     uses: ./.github/workflows/ci.yaml
     permissions:
       contents: read
@@ -48,7 +66,7 @@ jobs:
           REGISTRY_USER: ${{ vars.REGISTRY_USER || github.actor }}
           REGISTRY_PASSWORD: ${{ vars.REGISTRY_USER == '' && github.token || secrets.REGISTRY_PASSWORD }}
         run: printenv REGISTRY_PASSWORD | go tool -C tools/dist crane auth login "${IMAGE%%/*}" --username "$REGISTRY_USER" --password-stdin
-      - run: make dist push
+      - run: make dist push-chart VERSION="${TAG#v}"
       - uses: actions/upload-artifact@v4
         with:
           name: dist
@@ -67,9 +85,12 @@ jobs:
         with:
           name: dist
           path: dist
+      - uses: actions/download-artifact@v4
+        with:
+          name: notes
       - name: Create the release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
           PRERELEASE: ${{ contains(github.ref_name, '-') }}
-        run: gh release create "$VERSION" dist/* --verify-tag --generate-notes --prerelease="$PRERELEASE"
+        run: gh release create "$TAG" dist/* --verify-tag --notes-file notes.md --prerelease="$PRERELEASE"

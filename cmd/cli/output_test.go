@@ -12,6 +12,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -43,6 +44,6 @@ func TestCommandRejectsAFormatThatItLacks(t *testing.T) {
 func TestVersionAsJSON(t *testing.T) {
 	var got map[string]string
 	require.NoError(t, json.Unmarshal([]byte(run(t, "", nil, "version", "-o", "json").out), &got))
-	b := CurrentBuild()
+	b := version.Current()
 	require.Equal(t, map[string]string{"version": b.Version, "revision": b.Revision, "go": b.Go, "platform": runtime.GOOS + "/" + runtime.GOARCH}, got)
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/config"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 )
 
 // Streams holds the standard streams.
@@ -113,7 +114,7 @@ func newRoot(s Streams, f cmdutil.Factory) *cobra.Command {
 		"# Follow the health of the control planes",
 		"status --watch",
 	)
-	root.Version = CurrentBuild().String()
+	root.Version = describeBuild(version.Current())
 	root.Args = rejectUnknownCommand(root.Args)
 	root.SilenceErrors = true
 	root.SilenceUsage = true

@@ -20,6 +20,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/kubeconfig"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/config"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 )
 
 // TestMain hides the user's cluster. client-go reads these variables itself, so a command that wrongly accepts its arguments would
@@ -284,7 +285,7 @@ func requireLogin(t *testing.T, d *auth.Directory, password string) {
 func TestVersionAndHelp(t *testing.T) {
 	for _, args := range [][]string{{"version"}, {"--version"}, {"-version"}} {
 		o := run(t, "", nil, args...)
-		require.Equal(t, runResult{out: "kubevirt-redfish " + CurrentBuild().String() + "\n"}, o)
+		require.Equal(t, runResult{out: "kubevirt-redfish " + describeBuild(version.Current()) + "\n"}, o)
 	}
 	o := run(t, "", nil, "--help")
 	require.Equal(t, cmdutil.ExitOK, o.code)

@@ -4,38 +4,15 @@ import (
 	"fmt"
 	"io"
 	"runtime"
-	"runtime/debug"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 )
 
-// version is set by the linker (-X) in releases. It defaults to the module version.
-var version string
-
-// Build identifies a binary.
-type Build struct{ Version, Revision, Go string }
-
-// CurrentBuild returns the build information of this binary.
-func CurrentBuild() Build {
-	b := Build{Version: version, Revision: "unknown", Go: runtime.Version()}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return b
-	}
-	if b.Version == "" {
-		b.Version = info.Main.Version
-	}
-	for _, setting := range info.Settings {
-		if setting.Key == "vcs.revision" {
-			b.Revision = setting.Value
-		}
-	}
-	return b
-}
-
-func (b Build) String() string {
+// describeBuild is the text of the command version and of --version, without the program's name.
+func describeBuild(b version.Build) string {
 	return fmt.Sprintf("%s (revision %s, %s %s/%s)", b.Version, b.Revision, b.Go, runtime.GOOS, runtime.GOARCH)
 }
 
@@ -71,10 +48,10 @@ func newVersion() *cobra.Command {
 		Short: "Print the version of this program",
 		Args:  cmdutil.NoArguments,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			b := CurrentBuild()
+			b := version.Current()
 			output := versionOutput{Version: b.Version, Revision: b.Revision, Go: b.Go, Platform: runtime.GOOS + "/" + runtime.GOARCH}
 			return format.Write(cmd.OutOrStdout(), output, func(w io.Writer) error {
-				_, err := fmt.Fprintln(w, cmdutil.Program, b)
+				_, err := fmt.Fprintln(w, cmdutil.Program, describeBuild(b))
 				return err
 			})
 		},

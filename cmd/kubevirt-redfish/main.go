@@ -9,6 +9,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cli"
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 )
 
 func main() { os.Exit(run()) }
@@ -16,7 +17,7 @@ func main() { os.Exit(run()) }
 func run() int {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	build := cli.CurrentBuild()
+	build := version.Current()
 	factory := cmdutil.Factory{
 		Version:  build.Version,
 		Revision: build.Revision,

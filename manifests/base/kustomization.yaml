@@ -36,4 +36,4 @@ patches:
           kustomize.toolkit.fluxcd.io/prune: disabled
 images:
   # Set your image in an overlay, with an entry like this one. If you change newName here, an overlay must match that name.
-  - {name: kubevirt-redfish, newName: kubevirt-redfish, newTag: latest}
+  - {name: kubevirt-redfish, newName: kubevirt-redfish}

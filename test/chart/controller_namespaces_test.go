@@ -37,7 +37,7 @@ func TestOnlyALimitedControllerLosesItsClusterWideWrites(t *testing.T) {
 }
 
 func TestChartAgreesWithTheControllerNamespacesComponent(t *testing.T) {
-	chart := render(t, "controller: {namespaces: [a, b]}", "--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish,image.tag=latest")
+	chart := render(t, "controller: {namespaces: [a, b]}", "--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish")
 	overlay := kustomizeOverlay(t, limitedOverlay)
 	maps.DeleteFunc(overlay, func(key string, _ map[string]any) bool {
 		return !strings.Contains(key, "/kubevirt-redfish-controller") && !strings.HasSuffix(key, "/kubevirt-redfish-preflight")

@@ -35,7 +35,7 @@ func TestChartAgreesWithTheOpenShiftOverlay(t *testing.T) {
 func requireChartAgrees(t *testing.T, overlay objects, values string) {
 	t.Helper()
 	delete(overlay, "Namespace/kubevirt-redfish")
-	chart := render(t, values, "--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish,image.tag=latest")
+	chart := render(t, values, "--namespace=kubevirt-redfish", "--set=image.repository=kubevirt-redfish")
 	for key, o := range overlay {
 		require.Equal(t, chart[key], o, key)
 		delete(chart, key)

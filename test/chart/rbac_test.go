@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 )
 
 // serverBindings returns the keys of the bindings of the server's roles for VMs and for the importer.
@@ -75,7 +77,7 @@ const importerImage = `ClusterRole/kubevirt-redfish-importer .metadata.annotatio
 
 func TestThePolicyKnowsTheImportersImage(t *testing.T) {
 	for values, want := range map[string]string{
-		"": "registry.example.com/bmc:dev",
+		"": "registry.example.com/bmc:" + version.Number(),
 		"config: {datavolume: {importer_image: mirror.example.com/a:1}}":          "mirror.example.com/a:1",
 		"{existingConfigSecret: mine, importer: {image: mirror.example.com/b:1}}": "mirror.example.com/b:1",
 	} {
@@ -162,7 +164,7 @@ func TestKustomizeHasTheChartsChoices(t *testing.T) {
 
 func TestAnOverlaySetsTheNamespace(t *testing.T) {
 	overlay := kustomizeOverlay(t, "{resources: [manifests/base], namespace: bmc}")
-	chart := render(t, "existingConfigSecret: kubevirt-redfish-secret", "--set=image.repository=kubevirt-redfish,image.tag=latest")
+	chart := render(t, "existingConfigSecret: kubevirt-redfish-secret", "--set=image.repository=kubevirt-redfish")
 	require.Contains(t, overlay, "Namespace/bmc")
 	delete(overlay, "Namespace/bmc")
 	for key, o := range overlay {

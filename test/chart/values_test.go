@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/kubernetes/scheme"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
@@ -35,7 +36,7 @@ var renderings = map[string]struct {
 	want   map[string]string
 }{
 	"defaults": {"", map[string]string{
-		server + " " + container + ".image":                     "registry.example.com/bmc:dev",
+		server + " " + container + ".image":                     "registry.example.com/bmc:" + version.Number(),
 		controller + " " + container + ".args":                  `["controller","--server-role=kubevirt-redfish-members"]`,
 		configFile + " .system_id_convention":                   "enhanced",
 		configFile + " .authentication.users":                   `[{"chassis":["*"],"password":{"file":"/app/admin/password"},"role":"Administrator","username":"admin"}]`,

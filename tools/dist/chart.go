@@ -9,21 +9,11 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
-	"golang.org/x/mod/semver"
 )
 
 const chartDir = "manifests/chart"
 
-func (r release) chartFile() string { return product + "-" + chartVersion(r.version) + ".tgz" }
-
-// chartVersion returns the semantic version that Helm requires. Any other version becomes a prerelease of 0.0.0.
-func chartVersion(version string) string {
-	if tag := "v" + strings.TrimPrefix(version, "v"); semver.Canonical(tag) == tag {
-		return tag[1:]
-	}
-	// The prefix keeps a commit hash such as 0123456 from being a number with a leading zero, which is invalid.
-	return "0.0.0-dev-" + strings.NewReplacer(".", "-", "_", "-").Replace(version)
-}
+func (r release) chartFile() string { return product + "-" + r.version + ".tgz" }
 
 func (r release) packageChart(ctx context.Context) ([]byte, error) {
 	dir := filepath.Join(r.tempDir, "chart")
@@ -37,7 +27,7 @@ func (r release) packageChart(ctx context.Context) ([]byte, error) {
 	}
 	env := []string{fmt.Sprint("SOURCE_DATE_EPOCH=", r.time.Unix())}
 	if _, err := output(ctx, env, r.helmCommand, "package", dir,
-		"--version", chartVersion(r.version), "--app-version", r.version, "--destination", r.tempDir); err != nil {
+		"--version", r.version, "--app-version", r.version, "--destination", r.tempDir); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(filepath.Join(r.tempDir, r.chartFile()))

@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 )
@@ -22,6 +23,7 @@ const (
 	product       = "kubevirt-redfish"
 	outputDir     = "dist"
 	mainPackage   = "./cmd/" + product
+	versionFile   = "internal/version/VERSION"
 	buildTags     = "consolelibs"
 	librariesLock = "tools/ui/package-lock.json"
 	// `make console-libraries` writes licensesSource. Archives and images have it beside the program, as licensesName.
@@ -32,7 +34,7 @@ const (
 func main() {
 	log.SetFlags(0)
 	var r release
-	flag.StringVar(&r.version, "version", "", "version of the program, and tag of the image")
+	flag.StringVar(&r.version, "version", "", "version of the program and the chart, and tag of the image")
 	flag.StringVar(&r.platforms, "platforms", "", "OS/ARCH pairs, separated by spaces")
 	flag.StringVar(&r.repository, "image", "", "the chart's default image repository (optional)")
 	flag.StringVar(&r.ldflags, "ldflags", "", "flags for the Go linker")
@@ -63,6 +65,11 @@ func checkVulnerabilities(ctx context.Context, r release) error {
 }
 
 func writeRelease(ctx context.Context, r release) (err error) {
+	number, err := os.ReadFile(versionFile)
+	if err != nil {
+		return err
+	}
+	r.number = strings.TrimSpace(string(number))
 	if err := r.validate(); err != nil {
 		return err
 	}

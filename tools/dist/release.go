@@ -15,6 +15,7 @@ import (
 	cdx "github.com/CycloneDX/cyclonedx-go"
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"golang.org/x/mod/semver"
 )
 
 // release holds the inputs of a build.
@@ -23,6 +24,7 @@ type release struct {
 	ldflags, goCommand, helmCommand string
 	vulnCommand, vulnDB             string
 
+	number    string    // in versionFile
 	revision  string    // empty outside a Git repository
 	time      time.Time // of every file in an archive
 	licenses  []byte    // of the console libraries
@@ -38,13 +40,25 @@ type binary struct {
 
 var (
 	// A version becomes the value of a Kubernetes label. Every such value is also an image tag.
-	versionPattern   = regexp.MustCompile(`^[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$`)
+	labelPattern     = regexp.MustCompile(`^[A-Za-z0-9]([\w.-]{0,61}[A-Za-z0-9])?$`)
 	platformsPattern = regexp.MustCompile(`^\s*(\w+/\w+(\s+|$))+$`)
 )
 
+// validateVersion requires a version that the program, the image and the chart can all have, and that names one build.
+func (r release) validateVersion() error {
+	if r.version == r.number+"-dev" {
+		return fmt.Errorf("this is not a Git checkout, so no commit can tell this build from others: name it, as in VERSION=%s-custom.1", r.number)
+	}
+	number, _, _ := strings.Cut(r.version, "-")
+	if number != r.number || !semver.IsValid("v"+r.version) || !labelPattern.MatchString(r.version) {
+		return fmt.Errorf("VERSION %q is invalid: leave it out, or use a semantic version of up to 63 characters like %s-custom.1", r.version, r.number)
+	}
+	return nil
+}
+
 func (r release) validate() error {
-	if !versionPattern.MatchString(r.version) {
-		return fmt.Errorf("VERSION %q is invalid: use up to 63 letters, digits, '.', '_' and '-', with a letter or digit at each end", r.version)
+	if err := r.validateVersion(); err != nil {
+		return err
 	}
 	if !platformsPattern.MatchString(r.platforms) {
 		return fmt.Errorf("PLATFORMS %q is invalid: use a list such as 'linux/amd64 linux/arm64'", r.platforms)

@@ -15,7 +15,7 @@ import (
 )
 
 type doctorFlags struct {
-	own        build
+	version    string
 	namespace  *string
 	output     cmdutil.Format
 	strict     bool
@@ -37,7 +37,7 @@ not run, and 2 if the command line is invalid.`
 
 // NewCommand returns the command doctor.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
-	f := doctorFlags{own: build{version: factory.Version, revision: factory.Revision}}
+	f := doctorFlags{version: factory.Version}
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check the installation of kubevirt-redfish, and print a fix for each problem",
@@ -69,11 +69,11 @@ func (f *doctorFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if err != nil {
 		return err
 	}
-	in.own = f.own
+	in.version = f.version
 	in.readLog = newLogReader(c.Config)
 	checks, checkErr := in.runChecks(ctx)
 	if cmd.Flags().Changed("report") {
-		b := newBugReport(f.own.version, checks)
+		b := newBugReport(f.version, checks)
 		b.note("checks", checkErr)
 		b.collect(ctx, in, c.Config)
 		if err := b.write(f.reportFile); err != nil {

@@ -36,8 +36,8 @@ type installation struct {
 	now       time.Time
 	manifests shipped
 	platform  *preflight.Platform
-	// own is the build of this command.
-	own     build
+	// version is that of this command.
+	version string
 	readLog logReader
 	// isSimulated is true if there is only the platform.
 	isSimulated bool

@@ -19,12 +19,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 )
 
-// build identifies a program.
-type build struct{ version, revision string }
-
 // running is what is known of a pod's program. Its version is empty if nothing is.
 type running struct {
-	build
+	version string
 	// isFromTag is true if the log no longer begins with the version, or cannot be read. The image's tag then stands in.
 	isFromTag bool
 }
@@ -38,11 +35,6 @@ func (r running) String() string {
 	default:
 		return r.version
 	}
-}
-
-// matches also compares revisions, because two builds can be given the same version, such as dev.
-func (r running) matches(b build) bool {
-	return r.version == b.version && (r.isFromTag || r.revision == b.revision)
 }
 
 // logReader returns the beginning of a container's log.
@@ -80,18 +72,15 @@ func (in *installation) checkVersions(ctx context.Context) report {
 	if len(all) == 0 { // the checks of the Deployments report that
 		return nil
 	}
-	return report{in.judgeVersions(all, fmt.Sprintf("%s, and this command is %s", strings.Join(clauses, ", "), in.own.version))}
+	return report{in.judgeVersions(all, fmt.Sprintf("%s, and this command is %s", strings.Join(clauses, ", "), in.version))}
 }
 
 func (in *installation) judgeVersions(all []running, versions string) result {
 	const fix = "build the image and the command from one checkout with make push build, put the tag that it prints into values.yaml, and run helm upgrade"
-	hasOtherVersion := func(r running) bool { return r.version != "" && r.version != in.own.version }
-	isOtherBuild := func(r running) bool { return r.version != "" && !r.matches(in.own) }
+	hasOtherVersion := func(r running) bool { return r.version != "" && r.version != in.version }
 	switch {
 	case slices.ContainsFunc(all, hasOtherVersion):
 		return warning.Because("The versions differ: %s.", versions).WithFix(fix)
-	case slices.ContainsFunc(all, isOtherBuild):
-		return warning.Because("%s, but they are not all built from the same revision.", versions).WithFix(fix)
 	case slices.ContainsFunc(all, func(r running) bool { return r.version == "" }):
 		return preflight.NotChecked.Because("%s.", versions).WithFix("restart the pods, which log their version when they start, and run doctor with permission to read their logs")
 	default:
@@ -113,9 +102,9 @@ func (in *installation) readPrograms(ctx context.Context, w *install.Workload) (
 			continue
 		}
 		log, _ := in.readLog(ctx, pod, w.Container().Name) // without it, the tag stands in
-		program := running{build: buildIn(log)}
+		program := running{version: versionIn(log)}
 		if program.version == "" {
-			program = running{build: build{version: tagOf(pod.Spec.Containers[at].Image)}, isFromTag: true}
+			program = running{version: tagOf(pod.Spec.Containers[at].Image), isFromTag: true}
 		}
 		programs = append(programs, program)
 	}
@@ -123,20 +112,20 @@ func (in *installation) readPrograms(ctx context.Context, w *install.Workload) (
 }
 
 // startAttribute matches an attribute of the entry that server and controller log when they start, as JSON or as text.
-var startAttribute = regexp.MustCompile(`[" ](version|revision|fips)(?:":|=)"?([^\s",}]+)`)
+var startAttribute = regexp.MustCompile(`[" ](version|fips)(?:":|=)"?([^\s",}]+)`)
 
-// buildIn returns the zero value if the log has no such entry, which is the only one with both version and fips.
-func buildIn(log []byte) build {
+// versionIn returns "" if the log has no such entry, which is the only one with both version and fips.
+func versionIn(log []byte) string {
 	for line := range bytes.Lines(log) {
 		attributes := map[string]string{}
 		for _, match := range startAttribute.FindAllSubmatch(line, -1) {
 			attributes[string(match[1])] = string(match[2])
 		}
 		if attributes["version"] != "" && attributes["fips"] != "" {
-			return build{version: attributes["version"], revision: attributes["revision"]}
+			return attributes["version"]
 		}
 	}
-	return build{}
+	return ""
 }
 
 // tagOf returns "" for an image that is named only by its digest.

@@ -26,8 +26,7 @@ func TestPodsOfAnotherBuildAreNotPassedSilently(t *testing.T) {
 		"current":                {[]pod{{"bmc:any", current}, {"bmc:any", current}}, "Passed Deployment kubevirt-redfish runs v2, and this command is v2"},
 		"text log":               {[]pod{{"bmc:any", "msg=serving version=v2 revision=b fips=false"}}, "Passed"},
 		"one old pod":            {[]pod{{"bmc:v2", current}, {"bmc:v2", "msg=serving version=v1 fips=false"}}, "Warning .*runs v2 and v1"},
-		"release of that name":   {[]pod{{"bmc:v2", `{"version":"v2","fips":false}`}}, "Warning .*same revision"},
-		"other revision":         {[]pod{{"bmc:v2", `{"version":"v2","revision":"a","fips":false}`}}, "Warning .*same revision"},
+		"other commit":           {[]pod{{"bmc:v2", `{"version":"v2-dev.g1a2b","fips":false}`}}, "Warning .*runs v2-dev.g1a2b"},
 		"rotated log":            {[]pod{{"registry.test:5000/bmc:v2@sha256:00", rotated}}, "Passed .*the tag v2"},
 		"unreadable log":         {[]pod{{"bmc:dev", ""}}, "Warning .*the tag dev"},
 		"rotated log and digest": {[]pod{{"registry.test:5000/bmc@sha256:00", rotated}}, "NotChecked .*unknown version"},
@@ -43,7 +42,7 @@ func TestPodsOfAnotherBuildAreNotPassedSilently(t *testing.T) {
 				require.NoError(t, cluster.Create(t.Context(), o))
 				logs[o.Name] = p.log
 			}
-			in := &installation{client: cluster, server: server, own: build{"v2", "b"}}
+			in := &installation{client: cluster, server: server, version: "v2"}
 			in.readLog = func(_ context.Context, pod *corev1.Pod, _ string) ([]byte, error) {
 				if logs[pod.Name] == "" {
 					return nil, errors.New("denied")

@@ -25,7 +25,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}
       containers:
         - name: controller
-          image: kubevirt-redfish:latest
+          image: kubevirt-redfish:0.8.0
           args: [controller] # add --bmc-url=https://HOST for installers outside the cluster
           env:
             - {name: SSL_CERT_DIR, value: /app/trusted-ca}

@@ -26,7 +26,7 @@ spec:
             matchLabels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: server}
       containers:
         - name: kubevirt-redfish
-          image: kubevirt-redfish:latest
+          image: kubevirt-redfish:0.8.0
           env:
             - {name: CONFIG_PATH, value: /app/config/config.yaml}
             - {name: SSL_CERT_DIR, value: /app/trusted-ca}

@@ -6,7 +6,7 @@ metadata:
   name: kubevirt-redfish-importer
   labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: rbac}
   annotations: # the parameter of the policy kubevirt-redfish-importer-image
-    kubevirt-redfish.io/importer-image: kubevirt-redfish:latest
+    kubevirt-redfish.io/importer-image: kubevirt-redfish:0.8.0
 rules:
   # Harvester leaves the PVCs of a VM to the garbage collector, which takes a patch of their owner.
   - apiGroups: [""]
