@@ -327,8 +327,8 @@ type Health struct {
 	// +kubebuilder:default="3h"
 	InstallTimeout Duration `json:"installTimeout,omitempty"`
 	// RestartAfter restarts a member that has failed its guest agent or readiness checks for this long, while all others
-	// are healthy and a connected target cluster reports it as down. It does so once, until the member has been healthy
-	// again. By default, and with 0s, no member is restarted.
+	// are healthy. If the target cluster is connected, it must also report the member as down. The member is restarted
+	// once, until it has been healthy again. By default, and with 0s, no member is restarted.
 	RestartAfter Duration `json:"restartAfter,omitempty"`
 	// Target also checks the target cluster's API server and each member's etcd.
 	Target *Target `json:"target,omitempty"`

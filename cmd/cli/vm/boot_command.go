@@ -56,7 +56,8 @@ func NewBootCommand(factory cmdutil.Factory) *cobra.Command {
 	f.image.addTo(cmd)
 	cmd.Flags().BoolVar(&f.options.diskFirst, "disk-first", false,
 		"Try the disk first, so that the ISO boots only while the disk has nothing to boot. "+
-			"Use this if KubeVirt lacks rebootPolicy, as before 1.9, where the installer's reboot would start the ISO again.")
+			"This keeps an installer from running again after its reboot, where KubeVirt lacks rebootPolicy "+
+			"and the server cannot read the serial console log either.")
 	cmdutil.AddDryRunFlag(cmd, &f.options.dryRun, "Run the checks and print the risks, but change nothing.")
 	return f.withTargets(cmd, func() bool { return !f.options.dryRun }, func(ctx context.Context, c *cmdutil.Connection, vms targets) error {
 		return f.boot(ctx, cmd, c, vms)
