@@ -42,6 +42,24 @@ RACING_TESTS = Concurrent|Competing|Replica|Watch
 
 .DEFAULT_GOAL = help
 
+##@ Tests (see docs/develop/testing.md)
+
+.PHONY: test
+test: build ## run all fast tests that your edits can affect; use this before you commit
+	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
+	E2E_BINARY='$(E2E_BINARY)' $(FAST_TEST) $(FAST)
+
+# test/suites/table.go lists the slow suites. The program is not started with `go run`, which would not pass SIGTERM on.
+SUITES = $(GO) build -o bin/suites ./test/suites && exec bin/suites
+
+.PHONY: test-changed
+test-changed: ## run the slow suites that the changes since the commit SINCE need (default: the upstream branch); DRY_RUN=1 only lists them
+	@$(SUITES) -since '$(SINCE)' $(if $(DRY_RUN),-dry-run)
+
+.PHONY: test-full
+test-full: ## run all suites that a release needs; DRY_RUN=1 only lists them
+	@$(SUITES) -full $(if $(DRY_RUN),-dry-run)
+
 ##@ Every day
 
 .PHONY: help
@@ -55,11 +73,6 @@ run: build ## build, then serve simulated VMs until Ctrl-C, with flags such as -
 .PHONY: check
 check: ## run the fast tests outside test/ that your edits affect; use this while you work
 	$(FAST_TEST) $$($(GO) list -e ./... | grep -v '/kubevirt-redfish/test/')
-
-.PHONY: test
-test: build ## run all fast tests that your edits can affect; use this before you commit
-	@test -n "$$REDFISH_SCHEMA_DIR" || echo "REDFISH_SCHEMA_DIR is not set: responses are not checked against DMTF's schemas"
-	E2E_BINARY='$(E2E_BINARY)' $(FAST_TEST) $(FAST)
 
 .PHONY: build
 build: ## build bin/kubevirt-redfish
@@ -89,7 +102,7 @@ verify: verify-manifests ## check formatting, module files and generated code
 	@tmp=$$(mktemp -d) && trap 'rm -r $$tmp' EXIT && $(GENERATE) output:crd:dir=$$tmp/crd output:object:dir=$$tmp && \
 		diff -r $$tmp/crd manifests/base/crd && diff $$tmp/zz_generated.deepcopy.go controlplane/v1alpha1
 
-##@ Slower tests without a cluster (docs/develop/testing.md says which a change needs)
+##@ Slow suites without a cluster
 
 .PHONY: test-long
 test-long: ## run the tests of make test at full size
@@ -141,7 +154,7 @@ test-clients: ## test with Ironic, Ansible, fence_redfish, redfishtool, pyghmi, 
 fuzz: ## run each fuzz target below FUZZDIRS for FUZZTIME
 	GO=$(GO) tools/fuzz.sh $(FUZZTIME) $(FUZZDIRS)
 
-##@ Tests on the lab
+##@ Slow suites on the lab, a real Kubernetes and KubeVirt control plane
 
 # It prints the path even if the lab fails to start, so that a shell that evaluates it never keeps the user's own cluster.
 .PHONY: lab
@@ -152,9 +165,6 @@ lab: ## start a lab for manual use: eval "$(make -s lab)"
 .PHONY: lab-stop
 lab-stop: ## stop that lab
 	$(LAB) down --state $(LAB_DIR)
-
-.PHONY: test-lab
-test-lab: test-lab-self test-lab-contract test-lab-flows test-lab-older test-lab-guides test-lab-controllers test-lab-platforms test-lab-pool ## run all test-lab-* targets; the lab is a real Kubernetes and KubeVirt control plane
 
 .PHONY: test-lab-self
 test-lab-self: ## test the lab itself
@@ -200,11 +210,6 @@ test-lab-pool: ## have Ironic run the example pool of workers, and Ironic and fe
 HAPROXY = $(CURDIR)/test/internal/targetcluster/haproxy.sh
 ETCDCTL = $(CURDIR)/test/internal/targetcluster/etcdctl.sh
 
-.PHONY: test-target
-test-target: ## run the next two suites, one after the other
-	$(MAKE) test-target-processes
-	$(MAKE) test-target-guests
-
 .PHONY: test-target-processes
 test-target-processes: ## test the health checks and replace against real etcd members and API servers (downloads HAProxy and etcdctl on Debian 12)
 	'$(HAPROXY)' -v >/dev/null
@@ -227,6 +232,10 @@ test-neighbours: build ## test beside real Argo CD, Velero, Traefik and Helm 3, 
 .PHONY: test-real
 test-real: ## test with real guests, virt-handler, QEMU and CDI (needs root)
 	LAB_REAL=1 $(TEST) -timeout 150m -v ./test/real
+
+.PHONY: test-real-preflight
+test-real-preflight: ## like test-real, but only check that preflight's verdicts come true
+	LAB_REAL=1 $(TEST) -v -run ^TestVerdict ./test/real
 
 .PHONY: test-distro
 test-distro: ## install Debian on a real guest with debian-installer (needs root)
@@ -285,9 +294,6 @@ screenshots: $(UI_TOOLS) build-full ## take the manual's pictures from the runni
 	$(UI_ENV) node test/ui/screenshots.js docs/images
 
 ##@ Soak tests
-
-.PHONY: soak
-soak: soak-lifecycle soak-service soak-rollout soak-random soak-administrator fuzz ## run all soak targets, and fuzz
 
 .PHONY: soak-lifecycle
 soak-lifecycle: ## search the life cycle of a VM for broken invariants, with larger bounds than make test
@@ -388,9 +394,6 @@ VULNDB   ?= golang.org/x/vulndb@latest
 DIST      = $(call dist-tool,github.com/kubevirt-redfish/kubevirt-redfish/tools/dist) \
 	-go $(GO) -govulncheck "$$($(GO) tool -C tools/vuln -n govulncheck)" -vulndb '$(VULNDB)'
 $(if $(filter push push-chart,$(MAKECMDGOALS)),$(if $(IMAGE),,$(error set IMAGE, as in: make push IMAGE=registry.example.com/kubevirt-redfish)))
-
-.PHONY: test-full
-test-full: test-long race lint-ui test-ui test-chart test-alerts test-clients test-lab test-target-processes test-dist ## run all suites but soak, test-neighbours and those with real guests; do this before a release
 
 .PHONY: dist
 dist: console-libraries ## write archives, SBOMs, an OCI image, the chart and checksums to dist/, with PLATFORMS, IMAGE and VULNDB (needs npm)

@@ -18,7 +18,8 @@ func TestOnlyTheHarnessStartsSubprocesses(t *testing.T) {
 	const kubectlTests = "kubevirt/sim/kubectl_test.go" // cannot import test/internal
 	require.ElementsMatch(t, []string{
 		"test/internal/harness/shell.go", kubectlTests,
-		"cmd/cli/webui/browser.go", // tests give it a script of their own as the browser
+		"cmd/cli/webui/browser.go",                   // tests give it a script of their own as the browser
+		"test/suites/make.go", "test/suites/tree.go", // a program, which its tests start through the harness
 	}, filesMatching(t, ".", `exec\.(Command|Cmd\{)|os\.StartProcess`), "use harness.Shell, in a suite under test/")
 
 	source := readSource(t, kubectlTests)
