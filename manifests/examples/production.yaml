@@ -1,6 +1,6 @@
 # Local disks, a separate etcd disk, static addresses, reserved CPUs and one member per rack. It needs the
 # NetworkAttachmentDefinition "machines" (see networks/). After the installation, enable the etcd health checks:
-#   kubevirt-redfish connect prod-east --target-kubeconfig auth/kubeconfig
+#   kubevirt-redfish connect prod-east --target-kubeconfig prod-east/auth/kubeconfig
 apiVersion: kubevirt-redfish.io/v1alpha1
 kind: VirtualizedControlPlane
 metadata:

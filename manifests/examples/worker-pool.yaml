@@ -3,6 +3,8 @@
 # Each VM needs the Secret that its annotation names, with its BMC login. Each pool on a network needs its own MAC
 # addresses, so replace their placeholder with five bytes that start with 02. docs/guides/workers.md shows both steps.
 # To add a worker, copy a VM, and change the last byte of its MAC address and every occurrence of its name.
+#
+# Use "kubectl create", which leaves existing VMs alone. "kubectl apply" would power them off, because they are Halted here.
 apiVersion: kubevirt.io/v1
 kind: VirtualMachine
 metadata:

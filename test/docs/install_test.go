@@ -30,7 +30,7 @@ func TestEveryHelmInstallLimitsTheControllerOrLeavesItOut(t *testing.T) {
 			if strings.Contains(command, " ./prod ") { // a chart of the reader's, with a control plane
 				continue
 			}
-			usesValues := strings.Contains(command, examplevalues.Applies) || strings.Contains(command, "-f backup/values.yaml")
+			usesValues := strings.Contains(command, examplevalues.Applies) || strings.Contains(command, "-f $BACKUP/values.yaml")
 			require.True(t, usesValues || limitingFlag.MatchString(command), "%s installs a controller for all namespaces: %s", name, command)
 		}
 	}

@@ -27,7 +27,11 @@ func followSimulatedGuides(t *testing.T) {
 	} {
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
-			r := newGuideReader(t)
+			fleet := readFile(t, "test/docs/testdata/fleet.yaml")
+			if page == "script" { // it installs only on blank disks
+				fleet = regexp.MustCompile(`source: .*`).ReplaceAllString(fleet, "source: {blank: {}}")
+			}
+			r := newGuideReader(t, harness.File(t, fleet))
 			follow(r, t, tutorial.Guide{Path: root + "/docs/guides/" + page + ".md", Replace: r.localURLs(t)})
 		})
 	}
@@ -48,7 +52,7 @@ func (r guideReader) installFromISO(t *testing.T, g tutorial.Guide) {
 func (r guideReader) powerAndFence(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "kubectl")
 	credentials := codeBlocks(readSection(t, "docs/guides/users.md", "Give a VM its own password"), "sh")[0]
-	g.Before = map[string]func(){"RerunOnFailure": func() { r.terminal.Run(t, tutorial.Step{Script: credentials, Output: "..."}) }}
+	g.Before = map[string]func(){"runStrategy": func() { r.terminal.Run(t, tutorial.Step{Script: credentials, Output: "..."}) }}
 	g.Skip = map[string]string{"fence_redfish --ip": "test/clients runs it", "pcs ": "needs Pacemaker", "trust anchor": "changes the host"}
 	r.terminal.Follow(t, g)
 	// This is what the agent reads, with the guide's new login.
@@ -71,10 +75,24 @@ done > /dev/null 2>&1 &
 func (r guideReader) scriptWithRedfish(t *testing.T, g tutorial.Guide) {
 	skipWithout(t, "jq")
 	g.Watch = []string{"/SSE"}
-	g.Before = map[string]func(){"/SSE": func() { r.terminal.Run(t, tutorial.Step{Script: keepPoweringOff}) }}
+	g.Before = map[string]func(){"/SSE": func() {
+		r.requireNoSecondInstallation(t, g)
+		r.terminal.Run(t, tutorial.Step{Script: keepPoweringOff})
+	}}
 	g.Ignore = regexp.MustCompile(`\.[0-9a-f]{12}"`) // the end of a task's ID
 	r.terminal.Follow(t, g)
 	r.awaitOutput(t, `("name":"vm-1","did":"boot=1 from=kubevirt-redfish-cd )`)
+}
+
+// requireNoSecondInstallation repeats the steps that would boot an installer, now that their VMs have been started.
+func (r guideReader) requireNoSecondInstallation(t *testing.T, g tutorial.Guide) {
+	step := func(part, output string) tutorial.Step {
+		return tutorial.Step{Script: g.Replace.Replace(firstScriptWith(t, "docs/guides/script.md", part)), Output: output}
+	}
+	r.terminal.RunWithExitCode(t, step("-X PATCH", "false\n"), 1)
+	bootImage := step("KubeVirt.BootImage", "409\n")
+	bootImage.Script, _, _ = strings.Cut(bootImage.Script, "MONITOR=") // a refusal has no task
+	r.terminal.Run(t, bootImage)
 }
 
 // guideReader has a terminal with a kubeconfig, and a server for the VMs of testdata/fleet.yaml.
@@ -90,10 +108,8 @@ const programWithLogin = `#!/bin/sh
 exec bin/kubevirt-redfish "$@"
 `
 
-func newGuideReader(t *testing.T) guideReader {
+func newGuideReader(t *testing.T, fleet string) guideReader {
 	skipWithout(t, "bash")
-	fleet, err := filepath.Abs("testdata/fleet.yaml")
-	require.NoError(t, err)
 	s := startServer(t, "--simulate="+fleet, "--kubeconfig-out=kubeconfig")
 	address, password := s.awaitOutput(t, `"address":"(.+?)"`), s.awaitOutput(t, `  password +(\S+)\n`)
 	r := guideReader{server: s, url: "https://" + address}

@@ -60,6 +60,7 @@ func (r *reader) followWorkers(t *testing.T) {
 					}, "the server has seen "+name+" boot from its disk")
 				}
 			},
+			"generic worker-3-bmc": func() { r.requireSecondRunHarmless(t) },
 			"kubectl delete": func() {
 				r.asAdmin(t, "worker-3")
 				r.run(t, "kubevirt-redfish boot vm/worker-3 -n cp1 --iso http://images.example.com/worker.iso")
@@ -73,6 +74,24 @@ func (r *reader) followWorkers(t *testing.T) {
 			},
 		},
 	})
+}
+
+// requireSecondRunHarmless repeats the steps that have created and installed the workers.
+func (r *reader) requireSecondRunHarmless(t *testing.T) {
+	t.Helper()
+	state := func() []string {
+		return []string{
+			kubectl(t, "get", "vm", "-n", guideNamespace, "-o", "jsonpath={.items[*].spec.runStrategy}"),
+			kubectl(t, "get", "vmi", "-n", guideNamespace, "-o", "jsonpath={.items[*].metadata['uid', 'deletionTimestamp']}"),
+			kubectl(t, "get", "secret/worker-0-bmc", "-n", guideNamespace, "-o", "jsonpath={.data}"),
+		}
+	}
+	before := state()
+	require.Equal(t, "Always Always Always", before[0])
+	for _, part := range []string{"for vm in", "kubevirt-redfish boot", "kubevirt-redfish eject"} {
+		r.repeat(t, labAdaptations.Replace(scriptWith(t, workersGuide, part)))
+		require.Equal(t, before, state(), "after the step with %q", part)
+	}
 }
 
 func (r *reader) followHosted(t *testing.T) {
@@ -132,7 +151,7 @@ func (r *reader) requireOtherMACsInAnotherNamespace(t *testing.T) {
 	t.Helper()
 	kubectl(t, "create", "namespace", "second")
 	t.Cleanup(func() { kubectl(t, "delete", "namespace", "second") })
-	r.run(t, "! kubectl apply -n second -f manifests/examples/worker-pool.yaml")
+	r.run(t, "! kubectl create -n second -f manifests/examples/worker-pool.yaml")
 	r.run(t, strings.Replace(scriptWith(t, workersGuide, "for vm in"), guideNamespace, "second", 1))
 	macs := strings.Fields(kubectl(t, "get", "vm", "-A", "-l", "role=worker", "-o", "jsonpath={..macAddress}"))
 	require.Len(t, slices.Compact(slices.Sorted(slices.Values(macs))), 4+3)

@@ -108,6 +108,12 @@ func (o *operatorDesk) followMigrate(t *testing.T, legacy legacyInstallation) {
 		},
 	}})
 	servesTheVM(markers.Product)
+	if legacy.namespace == markers.Product && legacy.release == "" { // the chart's objects have taken the legacy names
+		deployment := []string{"get", "deployment", markers.Product, "-n", markers.Product, "-o", "jsonpath={.metadata.uid}"}
+		before := kubectl(t, deployment...)
+		o.repeat(t, "source "+o.shell.Variables+"\n"+scriptOf(t, "guides/migrate.md", "merged.yaml"))
+		require.Equal(t, before, kubectl(t, deployment...), "a second run deletes nothing")
+	}
 
 	// An object of the chart may have the name of a legacy one.
 	remaining := kubectl(t, "get", "-f", filepath.Join(o.Dir, legacyObjects), "-n", legacy.namespace, "--ignore-not-found", "-o",
@@ -185,6 +191,8 @@ func (o *operatorDesk) followExpose(t *testing.T) {
 		Before: map[string]func(){"export PASSWORD": func() {
 			o.write(t, "stored.crt", readSecret(t, markers.Product, "kubevirt-redfish-tls")["tls.crt"])
 			o.retry(t, "curl -f --cacert stored.crt https://"+guideHost+"/redfish")
+			o.repeat(t, scriptOf(t, "guides/expose.md", "delete secret"))
+			require.Equal(t, o.read(t, "stored.crt"), readSecret(t, markers.Product, "kubevirt-redfish-tls")["tls.crt"], "a second run keeps it")
 		}},
 	})
 	o.setValues(t, o.values(t).Off(t, "own-certificate")) // the next guides show the generated certificate
@@ -239,6 +247,7 @@ func (o *operatorDesk) followBackUp(t *testing.T) {
 		Before: map[string]func(){
 			"kubectl create namespace": func() {
 				o.run(t, "helm uninstall kubevirt-redfish -n kubevirt-redfish; kubectl delete namespace kubevirt-redfish")
+				o.repeat(t, scriptOf(t, "guides/back-up.md", "helm get values")) // must not empty the only backup
 			},
 			"velero backup": func() { o.retry(t, "kubevirt-redfish power off prod -n cp1 --all") },
 			"velero restore": func() {

@@ -70,6 +70,7 @@ func (o *operatorDesk) checkAdminRotation(t *testing.T, nextStep func()) {
 func (o *operatorDesk) checkUserRotation(t *testing.T, nextStep func()) {
 	old := "-u installer:" + strings.TrimSpace(o.read(t, "password"))
 	o.awaitStatus(t, old, "200")
+	o.run(t, "mv password password.old")
 	nextStep()
 	o.setValues(t, o.withOwnHash(t, o.values(t)))
 	restoreGuardService(t, markers.Product)

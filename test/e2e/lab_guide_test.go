@@ -203,7 +203,7 @@ func (r *reader) runWithStandIns(t *testing.T, script string) (output string) {
 			applyOpenShiftProfile(t)
 		case words[0] == "helm":
 			startInstallation(t)
-		case strings.Contains(command, "| oc apply -f -"):
+		case strings.Contains(command, "| oc "):
 			r.checkApplied(t, command)
 		}
 	}
@@ -228,6 +228,12 @@ func (r *reader) run(t *testing.T, line string) string {
 	err := command.Run()
 	require.NoError(t, err, "%s%s%s", line, &stdout, &stderr)
 	return stderr.String()
+}
+
+// repeat runs a step again as a terminal does, which goes on after a command has failed.
+func (r *reader) repeat(t *testing.T, script string) {
+	t.Helper()
+	t.Log(r.run(t, "exec >&2; set +e +o pipefail\n"+script+"\ntrue"))
 }
 
 // startPods runs the server and, if it is installed, the controller.

@@ -2,7 +2,10 @@ package tutorial
 
 import (
 	"regexp"
+	"slices"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
@@ -71,6 +74,8 @@ func (h hosting) followChange() {
 			h.awaitReason("Progressing", "UpToDate")
 			h.awaitHealthy()
 		},
+		"left-etcd":  func() { h.requireDisksKept("in (prod-3, prod-4)") },
+		"delete vcp": func() { h.requireDisksKept("-l vcp-cluster=prod") },
 		// A member that is known never to have run is deleted without a confirmation. That knowledge ends with its first VMI.
 		`"replicas": 3`: func() {
 			h.run(`kubectl wait vcp/prod -n cp1 --for=condition=Provisioned --timeout=5m
@@ -83,6 +88,20 @@ func (h hosting) followChange() {
 			h.await("members[4].phase", "Off")
 		},
 	}})
+}
+
+// requireDisksKept runs a step that deletes disks while their VMs exist, as someone does who repeats it later.
+func (h hosting) requireDisksKept(part string) {
+	const page = "../../docs/guides/change-control-plane.md"
+	steps := Read(h.t, page)
+	i := slices.IndexFunc(steps, func(step Step) bool { return step.contains(part) })
+	require.NotEqual(h.t, -1, i, "%s has no command with %q", page, part)
+	script := regexp.MustCompile(`--timeout=\w+`).ReplaceAllString(steps[i].Script, "--timeout=1s")
+	h.run(`disks() { kubectl get datavolumes,pvc -n cp1 -o custom-columns=:.metadata.name,:.metadata.deletionTimestamp | grep root; }
+		before=$(disks)
+		set +e # like a terminal, which goes on after a failure
+		%s
+		test "$(disks)" = "$before"`, script)
 }
 
 func (h hosting) followMaintain() {

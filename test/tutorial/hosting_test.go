@@ -80,7 +80,8 @@ func (h hosting) follow(g Guide) {
 
 // reset removes what another guide has left, even one that has failed.
 func (h hosting) reset() {
-	h.run(`kubectl delete hm --all
+	h.run(`rm -f prod.yaml
+		kubectl delete hm --all
 		kubectl delete node/prod-{0,1,2} storageclass/harvester-longhorn --ignore-not-found
 		kubectl patch node node-{1,2,3} --type=merge -p 'spec: {unschedulable: null, taints: null}'
 		kubectl annotate node --all guest.kubevirt-redfish.io/node-down- kubevirt-redfish.io/override-
