@@ -231,8 +231,7 @@ func (a *Accounts) NewPassword(r *http.Request, text string, previous Password) 
 	if err != nil {
 		return Password{}, err
 	}
-	// A generated password has a bcrypt hash too. Session proofs derive from it, and after a rollback 81e7ac00 would drop
-	// an account without one.
+	// A generated password has a bcrypt hash too, because session proofs derive from it.
 	password, err := HashedPassword(hash)
 	return password.WithGeneratedDigest(digestPassword([]byte(text)).GeneratedDigest()), err
 }

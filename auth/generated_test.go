@@ -10,7 +10,7 @@ import (
 	"golang.org/x/crypto/bcrypt"
 )
 
-// unmarked stands for a member's password from 52769e8.
+// unmarked stands for a member's password from 0.3.0.
 const unmarked = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
 func withDigest(p Password, text string) Password {

@@ -35,7 +35,7 @@ func IsDamagedPassword(password string) bool {
 	return strings.HasPrefix(password, generatedPrefix) && !IsGeneratedPassword(password)
 }
 
-// IsUnmarkedPassword reports whether the password looks like the random part alone, which is what 52769e8 and earlier releases
+// IsUnmarkedPassword reports whether the password looks like the random part alone, which is what 0.3.0 and earlier releases
 // generated. Somebody could choose such a password, so the caller needs other evidence of its origin.
 func IsUnmarkedPassword(password string) bool {
 	return len(password) == randomLength && strings.Trim(password, generatedAlphabet) == ""

@@ -57,7 +57,7 @@ type liveCount struct {
 	down []string
 	// unknown counts those of them whose guest the controller has yet to judge.
 	unknown uint8
-	// claimHolder is the first annotated member, where all replicas keep the [apply.ResetClaim], also those of 81e7ac00. If none is
+	// claimHolder is the first annotated member, where all replicas keep the [apply.ResetClaim], also those of 0.6.0. If none is
 	// annotated, it is the first member.
 	claimHolder apply.Member
 	// claimed is another member that is about to go down, but does not show that yet. It may be nil.

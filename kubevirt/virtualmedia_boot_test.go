@@ -219,7 +219,7 @@ func TestInstallationThatBeganUnderContinuousOutlastsTheOverride(t *testing.T) {
 	f.waitForNode0(t, hasCDLeftBootOrder)
 }
 
-// asInsertedByARelease removes what 81e7ac00 does not store about an image from InsertMedia.
+// asInsertedByARelease removes what 0.6.0 does not store about an image from InsertMedia.
 func (f *bootFixture) asInsertedByARelease(t *testing.T) {
 	t.Helper()
 	var medium map[string]any

@@ -19,7 +19,7 @@ import (
 )
 
 // The API server calls the guard before it looks for the pod, so probePod does not exist. probeReply is a token that
-// the commands and guards of 81e7ac00 exchange with these during an upgrade, so it must not change.
+// the commands and guards of 0.6.0 exchange with these during an upgrade, so it must not change.
 const (
 	probePod   = "virt-launcher-guard-probe"
 	probeReply = "the eviction guard is reachable"

@@ -29,8 +29,8 @@ func (o *Objects) status() v1alpha1.MemberStatus {
 }
 
 // UsedMembers returns the names in [UsedAnnotation]. The controller writes that together with its finalizer, even if it is
-// empty. A restored control plane that lacks it is from a backup of 380585e or earlier, or of an unused control plane of
-// 81e7ac00 or earlier. Nothing tells the two apart, so all its members count as used.
+// empty. A restored control plane that lacks it is from a backup of 0.2.0 or earlier, or of an unused control plane of
+// 0.6.0 or earlier. Nothing tells the two apart, so all its members count as used.
 func UsedMembers(plane *v1alpha1.VirtualizedControlPlane) []string {
 	if list, found := plane.Annotations[UsedAnnotation]; found {
 		return strings.FieldsFunc(list, func(r rune) bool { return r == ',' })
@@ -88,7 +88,7 @@ func (a *assessment) wasUsed() bool {
 	return a.listed || a.Previous.Installed || a.Previous.Data == v1alpha1.DataUsed || a.hasOldStatus() && a.hasRun()
 }
 
-// hasOldStatus reports whether the last status was written by 380585e or earlier, which kept no records.
+// hasOldStatus reports whether the last status was written by 0.2.0 or earlier, which kept no records.
 func (a *assessment) hasOldStatus() bool { return a.Previous.Name != "" && a.Previous.Data == "" }
 
 // isOwnVM reports whether this control plane created the VM, as opposed to a previous one, a restore or the user.

@@ -28,13 +28,12 @@ const ControllerNamespaceRole = "kubevirt-redfish-controller-namespace"
 
 // RequiredByController reports whether the controller cannot work without a permission of its two main roles. Events
 // and the detection of other operators' drains are optional. So is what only images and OpenShift's SCC check need: a
-// condition shows that denial. Without its watch of the members' Secrets, the controller polls them and logs a warning.
+// condition shows that denial.
 func RequiredByController(p Permission) bool {
 	listsAllLeases := p.Resource == "leases" && p.Verb == "list" && p.Name == ""
 	sealsImports := p.Resource == "datavolumes" && p.Verb == "patch"
-	watchesAllSecrets := p.Resource == "secrets" && p.Name == "" && (p.Verb == "list" || p.Verb == "watch")
 	isOptional := slices.Contains([]string{"events", "machineconfigpools", "datasources", "securitycontextconstraints"}, p.Resource)
-	return !isOptional && !listsAllLeases && !sealsImports && !watchesAllSecrets
+	return !isOptional && !listsAllLeases && !sealsImports
 }
 
 // need is a permission in a namespace, or in all of them.

@@ -58,11 +58,11 @@ func TestOnlyRequiredPermissionsAreMissed(t *testing.T) {
 	}
 }
 
-func TestControllerStartsWithoutItsWatchOfSecrets(t *testing.T) {
+func TestControllerNeedsItsWatchOfSecrets(t *testing.T) {
 	needs := newChecker(nil).needs()
 	for _, verb := range []string{"list", "watch"} {
 		require.True(t, PerNamespace(Permission{verb, "", "secrets", ""}))
-		require.NotContains(t, needs, need{Permission{verb, "", "secrets", ""}, ""})
+		require.Contains(t, needs, need{Permission{verb, "", "secrets", ""}, ""})
 		require.Contains(t, needs, need{Permission{verb, "", "secrets", "kubevirt-redfish-bmc-credentials"}, "ours"})
 	}
 }

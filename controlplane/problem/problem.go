@@ -24,7 +24,7 @@ func New(cause Cause, detail, remedy string) Problem {
 	return Problem{Cause: cause, Detail: detail, Remedy: remedy}
 }
 
-// FromText is for a message whose cause is not known, as in a record of a2c89964 or earlier. It returns [None] for "".
+// FromText is for a message whose cause is not known, as in a record of 0.5.0 or earlier. It returns [None] for "".
 func FromText(message string) Problem {
 	if message == "" {
 		return None

@@ -26,7 +26,7 @@ type Verdict struct {
 	Unknown bool `json:"unknown,omitempty"`
 	// Inconclusive is true if the target cluster answered, but Problem does not show that this member is down.
 	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Limited is true if the connection lacks the permissions for some checks, as one made by cec4f179 or earlier does.
+	// Limited is true if the connection lacks the permissions for some checks, as one made by 0.4.0 or earlier does.
 	Limited bool `json:"limited,omitempty"`
 	// NotConnected is true if the kubeconfig Secret has never existed, as before an installation. Problem says so.
 	NotConnected bool `json:"notConnected,omitempty"`
@@ -51,7 +51,7 @@ type Verdict struct {
 	// WasConnected is true in an Unknown verdict if the target cluster has answered before.
 	WasConnected bool `json:"wasConnected,omitempty"`
 
-	// predatesWasConnected is true in an Unknown verdict of 8442723, which did not record that.
+	// predatesWasConnected is true in an Unknown verdict of 0.1.0, which did not record that.
 	predatesWasConnected bool
 }
 
@@ -64,45 +64,53 @@ const (
 	MachineConfigDegraded MachineConfigState = "Degraded"
 )
 
-// encodedVerdict repeats the problem as text. Releases up to a2c89964 stored only that, and 81e7ac00 takes a verdict
-// without it for a good one, so a rollback needs it too.
-type encodedVerdict struct {
-	Verdict
-	Message string `json:"problem,omitempty"`
-}
-
-// VerdictVersion is the format version of [Verdict].
-const VerdictVersion = 1
+// VerdictVersion is the format version of [Verdict]. Version 1, up to 0.7.0, has the problem as text. Without that text, 0.6.0
+// would take a verdict of version 1 for a good one, whereas no release takes a member with another version for healthy.
+const VerdictVersion = 2
 
 // VerdictOf returns the VM's verdict, or the zero value if vm is nil or has no valid one.
 func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
-	var stored encodedVerdict
-	if vm == nil || json.Unmarshal([]byte(vm.Annotations[markers.TargetHealth]), &stored) != nil || stored.Version != VerdictVersion {
+	var stored struct {
+		Verdict
+		Message string `json:"problem"`
+	}
+	if vm == nil || json.Unmarshal([]byte(vm.Annotations[markers.TargetHealth]), &stored) != nil {
 		return Verdict{}
 	}
-	v := stored.Verdict
-	if !v.Problem.Exists() {
-		v.Problem = problem.FromText(stored.Message)
+	switch stored.Version {
+	case VerdictVersion:
+		return stored.Verdict
+	case 1:
+		return fromVersion1(stored.Verdict, stored.Message)
+	default:
+		return Verdict{}
 	}
-	if strings.HasPrefix(stored.Message, unusableSecret) {
+}
+
+// fromVersion1 returns a verdict of the current version. The controller then rewrites the annotation only when the verdict
+// changes, so the old guards that still run during an upgrade can go on reading it.
+func fromVersion1(v Verdict, message string) Verdict {
+	v.Version = VerdictVersion
+	if !v.Problem.Exists() { // 0.5.0 and earlier stored only the text
+		v.Problem = problem.FromText(message)
+	}
+	if strings.HasPrefix(message, unusableSecret) {
 		v.Unknown = true
 		v.predatesWasConnected = true
 	}
 	return v
 }
 
-// unusableSecret begins what 8442723 stored if the kubeconfig Secret was missing, unreadable or invalid. It set no flag
+// unusableSecret begins what 0.1.0 stored if the kubeconfig Secret was missing, unreadable or invalid. It set no flag
 // for that, so the verdict looks like the target cluster's answer.
 const unusableSecret = "the target's Secret "
 
 // Encode returns the value of the annotation.
-func (v Verdict) Encode() string {
-	return record.Encode(encodedVerdict{Verdict: v, Message: v.Problem.String()})
-}
+func (v Verdict) Encode() string { return record.Encode(v) }
 
 // WasEverAnswered reports whether the target cluster has answered for the member, in this verdict or an earlier one.
 func (v Verdict) WasEverAnswered(m *Member) bool {
-	// Under 8442723, a member with a target became installed only once that had answered.
+	// Under 0.1.0, a member with a target became installed only once that had answered.
 	if v.predatesWasConnected {
 		return m.Installed
 	}

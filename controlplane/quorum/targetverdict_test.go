@@ -17,10 +17,16 @@ func parseVerdict(text string) quorum.Verdict {
 	return quorum.VerdictOf(&kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Annotations: annotations}})
 }
 
-func TestStoredVerdictRepeatsItsProblemAsTextForARollback(t *testing.T) {
-	v := quorum.Verdict{Version: quorum.VerdictVersion, Problem: problem.New(problem.TargetQueryFailed, "it is down", "start it")}
-	require.Contains(t, v.Encode(), `"problem":"it is down; start it"`)
+func TestVerdictOfVersion1EqualsItsSuccessorWithoutTheText(t *testing.T) {
+	const fields = `"instance":"i","parts":{"cause":"TargetQueryFailed","detail":"it is down","remedy":"start it"},"since":"2027-01-01T00:00:00Z"`
+	v := parseVerdict(`{"v":1,"problem":"it is down; start it",` + fields + `}`)
+	require.Equal(t, problem.New(problem.TargetQueryFailed, "it is down", "start it"), v.Problem)
+	require.JSONEq(t, `{"v":2,`+fields+`}`, v.Encode())
 	require.Equal(t, v, parseVerdict(v.Encode()))
+}
+
+func TestVerdictOfALaterVersionIsNoEvidence(t *testing.T) {
+	require.Zero(t, parseVerdict(`{"v":3,"instance":"i"}`))
 }
 
 func TestVerdictWithOnlyATextHasAProblem(t *testing.T) {
@@ -28,7 +34,7 @@ func TestVerdictWithOnlyATextHasAProblem(t *testing.T) {
 	require.Zero(t, parseVerdict(`{"v":1}`).Problem)
 }
 
-func TestUnusableSecretAsStoredBy8442723DoesNotShowThatTheMemberIsDown(t *testing.T) {
+func TestUnusableSecretOfTheFirstReleaseDoesNotShowThatTheMemberIsDown(t *testing.T) {
 	require.True(t, parseVerdict(`{"v":1,"problem":"the target's Secret reader cannot be read (Forbidden)"}`).Unknown)
 	require.True(t, parseVerdict(`{"v":1,"problem":"the target's Secret reader: it has no kubeconfig"}`).Unknown)
 }

@@ -168,7 +168,7 @@ func TestMissingSecretIsNotConnectedUntilTargetHasAnswered(t *testing.T) {
 	}
 }
 
-func TestMissingSecretAsStoredBy8442723IsNotConnectedUnlessInstalled(t *testing.T) {
+func TestMissingSecretOfTheFirstReleaseIsNotConnectedUnlessInstalled(t *testing.T) {
 	s := newTestEnv(t, func(o *quorum.Objects) {
 		o.Plane.Status.Members[0].Installed = false
 		for i := range o.VMs {
@@ -199,7 +199,7 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 			}
 			s.target = withFirstNode("", "", "second")
 			v := s.verdicts()[0]
-			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 1, VMIUID: "second", BootID: "second", Since: s.time}, v)
+			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 2, VMIUID: "second", BootID: "second", Since: s.time}, v)
 		})
 	}
 }

@@ -23,7 +23,7 @@ type snapshot struct {
 	apiServerLeases struct{ Items []item }
 	// etcd (the operator's status), voters (their addresses) and operatorLease exist only on OpenShift.
 	etcd, voters, operatorLease item
-	// limited is true if a permission is missing that cec4f179 and earlier did not ask for.
+	// limited is true if a permission is missing that 0.4.0 and earlier did not ask for.
 	limited bool
 }
 
@@ -96,7 +96,7 @@ func (c *cluster) readEtcd(ctx context.Context, s *snapshot) error {
 	return s.tolerateDenial(c.get(ctx, identityLeases, &s.apiServerLeases))
 }
 
-// tolerateDenial keeps a connection working that cec4f179 or earlier has made without the permission for a request.
+// tolerateDenial keeps a connection working that 0.4.0 or earlier has made without the permission for a request.
 func (s *snapshot) tolerateDenial(err error) error {
 	if statusOf(err) != http.StatusForbidden {
 		return err

@@ -80,7 +80,7 @@ func (s *scope) revokeCredentials(ctx context.Context) error {
 // checkGeneratedSecrets asks the watch about them, and polls for as long as it does not have the versions that were read.
 func (s *scope) checkGeneratedSecrets() secretState {
 	l := &s.logins
-	state := s.secrets.compare(s.Namespace, l.versions, s.now)
+	state := s.secrets.compare(s.Namespace, l.versions)
 	if state == secretsUnchanged {
 		l.pollAt = time.Time{}
 	} else if l.pollAt.IsZero() {
@@ -205,7 +205,7 @@ func (s *scope) hashEntry(ctx context.Context, member string, known []byte) ([]b
 	return json.Marshal(current)
 }
 
-// hasGeneratedPassword also recognizes the Secrets that 52769e8 and earlier releases generated.
+// hasGeneratedPassword also recognizes the Secrets that 0.3.0 and earlier releases generated.
 func hasGeneratedPassword(secret *corev1.Secret) bool {
 	password := string(secret.Data[corev1.BasicAuthPasswordKey])
 	isFromController := secret.Labels[markers.ManagedBy] == markers.Product && ptr.Deref(secret.Immutable, false)

@@ -51,7 +51,7 @@ func TestOnlyGeneratedPasswordsAreStoredWithADigest(t *testing.T) {
 		provided, isDigest bool
 	}{
 		"new member":                       {isDigest: true},
-		"member of 52769e8":                {password: unmarked, isDigest: true},
+		"member of 0.3.0":                  {password: unmarked, isDigest: true},
 		"recreated with a chosen password": {password: "walnut-42"},
 		"provided and generated":           {password: auth.GeneratePassword(), provided: true, isDigest: true},
 		"provided and only looks random":   {password: unmarked, provided: true},

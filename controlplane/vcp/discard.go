@@ -41,7 +41,7 @@ func requestOf(spec *cdiv1.DataVolumeSpec) request {
 
 func (r request) String() string { return r.source + "." + r.storage }
 
-// originalRequest falls back on the spec for a DataVolume of cec4f179 or earlier.
+// originalRequest falls back on the spec for a DataVolume of 0.4.0 or earlier.
 func originalRequest(v *cdiv1.DataVolume) request {
 	source, storage, found := strings.Cut(v.Annotations[requestAnnotation], ".")
 	if !found {

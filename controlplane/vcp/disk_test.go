@@ -220,7 +220,7 @@ func TestRestoreWorksInEveryOrder(t *testing.T) {
 	})
 }
 
-// Releases up to 380585e wrote neither the list of used members nor the records on the claims.
+// Releases up to 0.2.0 wrote neither the list of used members nor the records on the claims.
 func TestBackupWithoutRecordsGetsNoBlankDisksInAnyOrder(t *testing.T) {
 	saved := newTestEnv(t)
 	for _, name := range []string{"prod-0-root", "prod-1-root", "prod-2-root"} {

@@ -66,7 +66,7 @@ func newFleet(t testing.TB, planes int) *fleet {
 	}})
 	f.populate(t, planes)
 	f.secrets = startWatch(t, "", f.generated...).secretWatch
-	poll.Until(t, func() bool { return f.secrets.storeFor("", f.Now()) != nil }, time.Minute, time.Millisecond, "the Secrets are watched")
+	poll.Until(t, func() bool { return f.secrets.storeFor("") != nil }, time.Minute, time.Millisecond, "the Secrets are watched")
 	scheme := hosting.Scheme()
 	cached, err := cache.New(&rest.Config{}, cache.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), NewInformer: f.informer})
 	require.NoError(t, err)

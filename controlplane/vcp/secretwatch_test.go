@@ -1,11 +1,8 @@
 package vcp
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"log/slog"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -17,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/watch"
 	metadatafake "k8s.io/client-go/metadata/fake"
 	clienttesting "k8s.io/client-go/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -28,13 +24,14 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 var errSecretsDenied = apierrors.NewForbidden(corev1.Resource("secrets"), "", errors.New("denied"))
 
 // idleWatch is never started, so the reconciler polls.
-func idleWatch() *secretWatch { return newSecretWatch(nil, "", nil) }
+func idleWatch() *secretWatch { return newSecretWatch(nil, "") }
 
 func secretMetadata(namespace, name, version string) *metav1.PartialObjectMetadata {
 	return &metav1.PartialObjectMetadata{
@@ -47,7 +44,6 @@ func secretMetadata(namespace, name, version string) *metav1.PartialObjectMetada
 type runningWatch struct {
 	*secretWatch
 	server *metadatafake.FakeMetadataClient
-	log    bytes.Buffer
 	// notifications counts the requests to reconcile.
 	notifications atomic.Int32
 }
@@ -56,7 +52,7 @@ func startWatch(t testing.TB, namespaces hosting.Namespaces, secrets ...runtime.
 	scheme := metadatafake.NewTestScheme()
 	require.NoError(t, metav1.AddMetaToScheme(scheme))
 	w := &runningWatch{server: metadatafake.NewSimpleMetadataClient(scheme, secrets...)}
-	w.secretWatch = newSecretWatch(w.server, namespaces, slog.New(slog.NewTextHandler(&w.log, nil)))
+	w.secretWatch = newSecretWatch(w.server, namespaces)
 	var running sync.WaitGroup
 	running.Go(func() { _ = w.Start(t.Context()) })
 	running.Go(func() {
@@ -75,7 +71,7 @@ func startWatch(t testing.TB, namespaces hosting.Namespaces, secrets ...runtime.
 
 // state lets the watch settle, and compares version 1 of the Secret a-bmc. It needs a synctest bubble.
 func (w *runningWatch) state(namespace string) secretState {
-	compare := func() secretState { return w.compare(namespace, map[string]string{"a-bmc": "1"}, time.Now()) }
+	compare := func() secretState { return w.compare(namespace, map[string]string{"a-bmc": "1"}) }
 	compare()
 	time.Sleep(5 * time.Second) // outlasts an informer's first backoff
 	return compare()
@@ -88,7 +84,7 @@ func TestWatchReportsADeletionAndKeepsNoPassword(t *testing.T) {
 		w := startWatch(t, "", applied, secretMetadata("cp2", "a-bmc", "2"))
 		require.Equal(t, secretsUnchanged, w.state("cp1"))
 		require.Equal(t, secretsChanged, w.state("cp2"))
-		for _, cached := range w.storeFor("cp1", time.Now()).List() {
+		for _, cached := range w.storeFor("cp1").List() {
 			require.Empty(t, cached.(client.Object).GetAnnotations())
 		}
 
@@ -99,40 +95,27 @@ func TestWatchReportsADeletionAndKeepsNoPassword(t *testing.T) {
 	})
 }
 
-func TestDeniedWatchAffectsOneNamespaceUntilItIsGranted(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := startWatch(t, "absent,cp1,cp2", secretMetadata("cp1", "a-bmc", "1"), secretMetadata("cp2", "a-bmc", "1"))
-		var isDenied atomic.Bool
-		open := watch.NewRaceFreeFake()
-		w.server.PrependWatchReactor("secrets", func(a clienttesting.Action) (bool, watch.Interface, error) {
-			if a.GetNamespace() == "cp2" && isDenied.Load() {
-				return true, nil, errSecretsDenied
-			}
-			return a.GetNamespace() == "cp2" && !open.IsStopped(), open, nil
-		})
-		require.Equal(t, secretsUnchanged, w.state("cp1"))
-		require.Equal(t, secretsUnchanged, w.state("cp2"))
-
-		w.notifications.Store(0)
-		isDenied.Store(true)
-		open.Stop()
-		for range 20 {
-			require.Equal(t, secretsUnwatched, w.state("cp2"))
-		}
-		require.Positive(t, w.notifications.Load(), "the control plane must learn that it has to poll")
-		require.Equal(t, secretsUnchanged, w.state("cp1"))
-		require.Equal(t, 1, strings.Count(w.log.String(), "grant list and watch on Secrets"))
-
-		isDenied.Store(false)
-		time.Sleep(deniedRetry)
-		require.Equal(t, secretsUnchanged, w.state("cp2"))
-		for _, request := range w.server.Actions() {
-			require.Contains(t, []string{"cp1", "cp2"}, request.GetNamespace())
-		}
+func TestNamespaceWithoutItsRoleBindingDelaysNoOther(t *testing.T) {
+	w := startWatch(t, "absent,cp1,cp2", secretMetadata("cp1", "a-bmc", "1"), secretMetadata("cp2", "a-bmc", "1"))
+	var isBound, wasDenied atomic.Bool
+	w.server.PrependReactor("list", "secrets", func(a clienttesting.Action) (bool, runtime.Object, error) {
+		isDenied := a.GetNamespace() == "cp2" && !isBound.Load()
+		wasDenied.CompareAndSwap(false, isDenied)
+		return isDenied, nil, errSecretsDenied
 	})
+	isWatched := func(namespace string) bool { return w.storeFor(namespace) != nil }
+	poll.Until(t, func() bool { return !isWatched("cp2") && wasDenied.Load() }, poll.Timeout, time.Millisecond, "cp2 is denied")
+	poll.Until(t, func() bool { return isWatched("cp1") }, poll.Timeout, time.Millisecond, "cp1 is watched")
+	require.False(t, isWatched("cp2"))
+
+	isBound.Store(true)
+	poll.Until(t, func() bool { return isWatched("cp2") }, poll.Timeout, time.Millisecond, "cp2 is watched")
+	for _, request := range w.server.Actions() {
+		require.Contains(t, []string{"cp1", "cp2"}, request.GetNamespace())
+	}
 }
 
-func TestLoginEndsWithItsSecretEvenWithoutTheWatch(t *testing.T) {
+func TestLoginEndsWithItsSecretBeforeTheWatchHasStarted(t *testing.T) {
 	remove := func(p *ownedPlane, secret *corev1.Secret) {
 		require.NoError(p.t, p.cluster.Delete(p.t.Context(), secret))
 	}

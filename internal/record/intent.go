@@ -115,7 +115,7 @@ func (f *PowerFacts) IsStartWanted() bool {
 }
 
 // Baseline is how the server has left a VM that it is going to start. A later stop through Kubernetes shows as a change.
-// Records of 52769e8 and earlier lack it.
+// Records of 0.3.0 and earlier lack it.
 type Baseline struct {
 	// Strategy is the VM's run strategy, or "" if that is unknown.
 	Strategy RunStrategy `json:"strategy,omitempty"`

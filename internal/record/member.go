@@ -37,8 +37,8 @@ type MemberReport struct {
 	Established bool `json:"established,omitempty"`
 	// OtherVoters counts the control plane Nodes of the target cluster that vote in etcd, but are none of Members.
 	OtherVoters OtherVoters `json:"otherVoters,omitzero"`
-	// DefaultProtection is true if spec.bmc.resetProtection is not set. The VM's annotation then says Warn, because a server
-	// of 81e7ac00 takes any new value for Off.
+	// DefaultProtection is true if spec.bmc.resetProtection is not set. The VM's annotation then says Warn, as 0.7.0
+	// has stored it.
 	DefaultProtection bool `json:"defaultProtection,omitempty"`
 	// Installed is false from the start of an installer until the member has been healthy.
 	Installed bool `json:"installed,omitempty"`
@@ -82,7 +82,7 @@ const (
 type UnusedDisks struct {
 	// Claims maps the name of each disk's claim to its UID, or to "" if the claim has yet to be created.
 	Claims map[string]string `json:"claims"`
-	// Since is when the member's first VMI was created. It is zero before that, and in the reports of 81e7ac00.
+	// Since is when the member's first VMI was created. It is zero before that, and in the reports of 0.6.0.
 	Since time.Time `json:"since,omitzero"`
 	// Until is the deadline of the first installation. If it is zero, the VM must never have started.
 	Until time.Time `json:"until,omitzero"`

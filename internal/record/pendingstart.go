@@ -19,10 +19,10 @@ type PendingStart struct {
 	Since   time.Time  `json:"since"`
 	Ended   time.Time  `json:"ended,omitzero"`
 	Message string     `json:"message,omitempty"`
-	// Remedy follows Message. In a record of 81e7ac00 or earlier, its text is part of Message.
+	// Remedy follows Message. In a record of 0.6.0 or earlier, its text is part of Message.
 	Remedy remedy.ID `json:"remedy,omitempty"`
 
-	// Records of 52769e8 and earlier lack the other fields.
+	// Records of 0.3.0 and earlier lack the other fields.
 
 	// Baseline is that of the server's last write.
 	Baseline

@@ -34,17 +34,6 @@ func (b bmc) requireRevocation(member string, limit time.Duration, change func(*
 	require.NotContains(b, b.controller.Log.String(), password)
 }
 
-// withdrawSecretWatch leaves the controller's ClusterRole as it was in 81e7ac00.
-func (e *env) withdrawSecretWatch() {
-	e.Helper()
-	e.proxy.forwardsDenials.Store(true)
-	e.Cleanup(func() { e.kubectl("apply", "-f", controllerRoles, "--namespace", markers.Product).succeeds() })
-	e.kubectl("patch", "clusterrole", "kubevirt-redfish-controller", "--type=json", "--patch", `[
-  {"op": "test", "path": "/rules/7/resources", "value": ["secrets"]},
-  {"op": "replace", "path": "/rules/7/verbs", "value": ["get", "create", "patch", "delete"]}]`).succeeds()
-	e.eventually("the permission is gone", func() bool { return e.kubectl("auth", "can-i", "list", "secrets", asController).fails() })
-}
-
 func TestDeletingASecretRevokesItsPassword(t *testing.T) {
 	e := newEnv(t)
 	b := e.startBMC()
@@ -62,12 +51,7 @@ func TestDeletingASecretRevokesItsPassword(t *testing.T) {
 	b.requireRevocation("cp-0", revocationLimit, func(secret *corev1.Secret) {
 		require.Zero(t, e.controller.Terminate(t))
 		e.remove(secret)
-		e.withdrawSecretWatch()
 		e.startController()
 	})
-
-	t.Log("with the role of an earlier release")
-	b.requireRevocation("cp-0", revocationLimit, remove)
 	b.mustRequest("cp-0", "GET", "")
-	require.Contains(t, e.controller.Log.String(), "grant list and watch on Secrets")
 }

@@ -34,8 +34,6 @@ type apiProxy struct {
 	failAfterWrite atomic.Bool
 	// expectsQuotaDenials lets a ResourceQuota deny requests.
 	expectsQuotaDenials atomic.Bool
-	// forwardsDenials delivers a 403 as it is, and does not fail the test for it.
-	forwardsDenials atomic.Bool
 }
 
 func (e *env) newProxy(namespace, account string) *apiProxy {
@@ -84,8 +82,6 @@ func markResetClaim(r *http.Request) {
 func (p *apiProxy) onResponse(response *http.Response) error {
 	r := response.Request
 	switch {
-	case response.StatusCode == http.StatusForbidden && p.forwardsDenials.Load():
-		return nil
 	case response.StatusCode == http.StatusForbidden:
 		body, _ := io.ReadAll(response.Body)
 		isExpected := p.expectsQuotaDenials.Load() && bytes.Contains(body, []byte("exceeded quota"))

@@ -15,7 +15,7 @@ func TestOnlyARecordWithoutPVCsAllowsAnyDisk(t *testing.T) {
 		pvcs []string
 		want error
 	}{
-		"stored by 81e7ac00": {nil, nil},
+		"stored by 0.6.0":    {nil, nil},
 		"the VM had no disk": {[]string{}, redfish.ErrConflict},
 		"another disk":       {[]string{"old"}, redfish.ErrConflict},
 		"a disk was removed": {[]string{"old", "root"}, nil},

@@ -12,7 +12,7 @@ import (
 // template. Snapshots, clones and backups move the spec without the VM's annotations, but the record travels with it.
 // KubeVirt also copies it to each VMI, so it must never hold a URL.
 //
-// The VM's boot annotation has the override itself, and repeats the record. 81e7ac00 takes a difference between the two
+// The VM's boot annotation has the override itself, and repeats the record. 0.6.0 takes a difference between the two
 // for a restore, as [Machine.IsBootRecordOutdated] does, so both must be written.
 const BootRecordAnnotation = record.BootRecordAnnotation
 

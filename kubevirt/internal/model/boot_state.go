@@ -15,7 +15,7 @@ type BootState struct {
 	Version int                         `json:"v"`
 	Enabled redfish.BootOverrideEnabled `json:"enabled"`
 	Target  redfish.BootSource          `json:"target"`
-	// HTTP is true if the target Cd stands for UefiHttp. 81e7ac00 discards an annotation that has UefiHttp as its target.
+	// HTTP is true if the target Cd stands for UefiHttp. 0.6.0 discards an annotation that has UefiHttp as its target.
 	HTTP bool `json:"http,omitempty"`
 	// HTTPURI is HttpBootUri. It outlasts the override.
 	HTTPURI string `json:"uri,omitempty"`
@@ -36,7 +36,7 @@ type BootState struct {
 	// ends without a stop request.
 	Restart string `json:"restart,omitempty"`
 	// RestartGeneration is the VM's last generation with that override, or 0 if unknown. A VMI of a later generation is
-	// not the installer's. Records of 52769e8 and earlier lack it.
+	// not the installer's. Records of 0.3.0 and earlier lack it.
 	RestartGeneration int64 `json:"restartGeneration,omitempty"`
 	// CDPosition is the index of the virtual CD in the persistent boot order. nil means last.
 	CDPosition *int `json:"rank,omitempty"`

@@ -28,7 +28,7 @@ type BootAction struct {
 	OverwriteData bool              `json:"overwriteData,omitempty"`
 	// Accepted is nil if the request had no list of risks. With OverwriteData, a list has DataOverwritten.
 	Accepted risk.Accepted `json:"acceptedRisks,omitzero"`
-	// PVCs are those that the VM named at the request. The list is nil in a record of 81e7ac00 or earlier.
+	// PVCs are those that the VM named at the request. The list is nil in a record of 0.6.0 or earlier.
 	PVCs []string `json:"pvcs,omitzero"`
 	// Blank is true if the disks were known to hold no data at the time of the request.
 	Blank bool `json:"blank,omitempty"`
@@ -38,7 +38,7 @@ type BootAction struct {
 	// Applied is when the medium and the override went into the VM.
 	Applied time.Time `json:"applied,omitzero"`
 	Ended   time.Time `json:"ended,omitzero"`
-	// Message and Remedy say why the action has failed or was cancelled. 81e7ac00 and earlier put both into Message.
+	// Message and Remedy say why the action has failed or was cancelled. 0.6.0 and earlier put both into Message.
 	Message string    `json:"message,omitempty"`
 	Remedy  remedy.ID `json:"remedy,omitempty"`
 }
@@ -62,7 +62,7 @@ type ActionState string
 const (
 	// ActionImporting has not changed the VM.
 	ActionImporting ActionState = "importing"
-	// ActionStopping has been applied by 52769e8, which cuts the power of the previous guest before it stores
+	// ActionStopping has been applied by 0.3.0, which cuts the power of the previous guest before it stores
 	// the pending start.
 	ActionStopping ActionState = "stopping"
 	// ActionStarting has been applied, and waits for a guest that consumes the override.

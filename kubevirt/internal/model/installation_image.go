@@ -13,11 +13,11 @@ import (
 // unattended installer then overwrites it. So unless a client selects the virtual CD, it is in the boot order only while no
 // disk may hold data, or while the installation from its image is unfinished. docs/design/installer-reboot.md explains it.
 
-// BootPermit is the part of a [Medium] that says whether its image may start without being selected. 81e7ac00 obeys Once
+// BootPermit is the part of a [Medium] that says whether its image may start without being selected. 0.6.0 obeys Once
 // and Installing. It drops the other fields, which can only end an installation sooner.
 type BootPermit struct {
 	// Once is true if the image is in the boot order only while Installing is true. It is false if a client has enabled the
-	// drive, if the VM has nothing to overwrite, and for an image that 81e7ac00 or the legacy implementation has inserted.
+	// drive, if the VM has nothing to overwrite, and for an image that 0.6.0 or the legacy implementation has inserted.
 	Once bool `json:"once,omitempty"`
 	// Installing is true until the installation has ended. The controller reads it with [record.IsInstalling].
 	Installing bool `json:"installing,omitempty"`
@@ -115,7 +115,7 @@ func (m *Machine) isUnfinished(cd *Medium) bool {
 	return cd != nil && cd.Installing || m.isFromRelease(cd)
 }
 
-// isFromRelease reports whether 81e7ac00 or the legacy implementation has inserted the image, which left it in the boot
+// isFromRelease reports whether 0.6.0 or the legacy implementation has inserted the image, which left it in the boot
 // order for good. Nothing tells how far its installation is, so only a boot from disk ends it.
 func (m *Machine) isFromRelease(cd *Medium) bool {
 	isInBootOrder := cd.Is(MediaReady) && !cd.Once

@@ -60,7 +60,7 @@ type Medium struct {
 	Ejected   time.Time `json:"ejected,omitzero"`
 	// EjectedFrom is the UID of the VMI that lost the disc while it ran, if any.
 	EjectedFrom string `json:"ejectedFrom,omitempty"`
-	// Message and Remedy say why an import failed. 81e7ac00 and earlier put both into Message.
+	// Message and Remedy say why an import failed. 0.6.0 and earlier put both into Message.
 	Message string    `json:"message,omitempty"`
 	Remedy  remedy.ID `json:"remedy,omitempty"`
 	// LegacyPVC is a PVC of the legacy implementation. It holds the image if [Medium.IsAdopted], and is deleted otherwise.

@@ -32,7 +32,7 @@ rules:
     verbs: [patch, delete]
   # BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
   # list and watch show at once that one of those was deleted. The controller asks only for their metadata, but RBAC cannot
-  # enforce that: these verbs allow reading every Secret. Without them, the controller polls.
+  # enforce that: these verbs allow reading every Secret.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch, delete]
@@ -152,7 +152,7 @@ rules:
     verbs: [patch, delete]
   # BMC credentials, user data and target kubeconfigs, read by name. secret-policy.yaml limits writes to generated BMC Secrets.
   # list and watch show at once that one of those was deleted. The controller asks only for their metadata, but RBAC cannot
-  # enforce that: these verbs allow reading every Secret. Without them, the controller polls.
+  # enforce that: these verbs allow reading every Secret.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch, delete]
