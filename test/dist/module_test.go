@@ -21,9 +21,18 @@ func TestGoModHasNoDirectiveThatGoInstallRefuses(t *testing.T) {
 }
 
 func TestGoInstallWorksOutsideTheCheckout(t *testing.T) {
-	bin := t.TempDir()
-	goShell(t, taggedRepository(t)).In(bin).With("GOBIN="+bin).Run(t, "go", "install", module+"/cmd/kubevirt-redfish@"+version)
-	requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"), "")
+	url, bin := taggedRepository(t), t.TempDir()
+	later := clone(t, url)
+	later.Run(t, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--allow-empty", "--message", "Later")
+	later.Run(t, "git", "push", "origin", "HEAD:refs/heads/later")
+
+	shell := goShell(t, url).In(bin).With("GOBIN=" + bin)
+	for query, want := range map[string]string{"v" + version: version, "later": later.Run(t, "sh", "tools/version.sh")} {
+		// With an empty cache, compiling can outlast the timeout of Run.
+		_, err := shell.Output(t.Context(), "go", "install", module+"/cmd/kubevirt-redfish@"+query)
+		require.NoError(t, err)
+		requireWorkingProgram(t, filepath.Join(bin, "kubevirt-redfish"), want, "")
+	}
 }
 
 // goShell makes the go command fetch this module from a Git URL. The made-up version goes to a temporary module

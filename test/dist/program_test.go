@@ -10,11 +10,12 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// requireWorkingProgram checks the program's version, and follows the README's quick start in an empty directory.
+// requireWorkingProgram follows the README's quick start in an empty directory. The program and its Redfish service must
+// report the version want.
 // licenses are those of the console libraries that the program must serve, or empty if it must have none.
-func requireWorkingProgram(t *testing.T, program, licenses string) {
+func requireWorkingProgram(t *testing.T, program, want, licenses string) {
 	t.Helper()
-	require.Contains(t, harness.Isolated(t).Run(t, program, "version"), "kubevirt-redfish "+version+" ")
+	require.Contains(t, harness.Isolated(t).Run(t, program, "version"), "kubevirt-redfish "+want+" ")
 
 	serve := harness.Program(program).Start(t, nil, "serve", "--simulate", "--listen", "127.0.0.1:0", "--metrics-listen", "127.0.0.1:0")
 	banner := waitForOutput(t, serve, `(?s)(https://\S+)/redfish/v1/.*\n +password +(\S+)\n`)
@@ -22,6 +23,9 @@ func requireWorkingProgram(t *testing.T, program, licenses string) {
 	vm := server.As("admin", banner[2]).At("/redfish/v1/Systems/cp1.node-1")
 	powerState := func() any { return vm.Do(t, "GET", nil).Body["PowerState"] }
 	harness.Eventually(t, func() bool { return powerState() == "Off" }, "the VM is not served")
+	manager := server.As("admin", banner[2]).Get(t, "/redfish/v1/Managers/cp1.node-1")
+	require.Equal(t, want, manager.Body["FirmwareVersion"])
+	require.Contains(t, vm.Do(t, "GET", nil).Text, `"ServerVersion":"`+version+`"`)
 	reset := vm.Do(t, "POST /Actions/ComputerSystem.Reset", harness.Raw(`{"ResetType": "On"}`))
 	require.Equal(t, http.StatusNoContent, reset.Status, reset.Text)
 	harness.Eventually(t, func() bool { return powerState() == "On" }, "the VM does not power on")

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +18,7 @@ import (
 
 const (
 	prefix    = "kubevirt-redfish_" + version + "_"
-	chartFile = "kubevirt-redfish-0.99.0.tgz"
+	chartFile = "kubevirt-redfish-" + version + ".tgz"
 )
 
 var machines = map[string]elf.Machine{"amd64": elf.EM_X86_64, "arm64": elf.EM_AARCH64}
@@ -52,7 +51,7 @@ func TestRelease(t *testing.T) {
 	for arch := range machines {
 		t.Run("archive for "+arch, func(t *testing.T) {
 			program := filepath.Join(extract(t, filepath.Join(dist, prefix+"linux_"+arch+".tar.gz")), "kubevirt-redfish")
-			requireLinuxProgram(t, program, arch)
+			requireLinuxProgram(t, program, arch, version)
 			requireSBOM(t, filepath.Join(dist, prefix+"linux_"+arch+".cdx.json"), program, checkout.Dir)
 		})
 		t.Run("image for "+arch, func(t *testing.T) {
@@ -60,19 +59,20 @@ func TestRelease(t *testing.T) {
 			requireContainerfileLayout(t, config, rootDir)
 			require.Equal(t, version, config.Labels["org.opencontainers.image.version"])
 			require.Equal(t, checkout.Run(t, "git", "rev-parse", "HEAD"), config.Labels["org.opencontainers.image.revision"])
-			requireLinuxProgram(t, filepath.Join(rootDir, config.Entrypoint[0]), arch)
+			requireLinuxProgram(t, filepath.Join(rootDir, config.Entrypoint[0]), arch, version)
 		})
 	}
 	t.Run("the chart uses the image", func(t *testing.T) {
-		require.Equal(t, []string{repository + ":" + version}, chartImages(t, filepath.Join(dist, chartFile)))
+		requireChart(t, version, repository, filepath.Join(dist, chartFile))
 	})
 	t.Run("another clone pushes the same bytes", func(t *testing.T) {
 		other := clone(t, url)
-		output := other.Run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push IMAGE="$0"`, repository)
+		output := other.Run(t, "sh", "-c", `umask 077 && TZ=Asia/Tokyo make push-chart ARGS=--plain-http IMAGE="$0"`, repository)
 		require.Contains(t, output, "\n  repository: "+repository+"\n  tag: \""+version+`"`)
 		require.Equal(t, string(readFile(t, dist, "SHA256SUMS")), string(readFile(t, other.Dir, "dist/SHA256SUMS")))
 		require.Equal(t, image.index(t).Digest, other.Run(t, crane, "digest", repository+":"+version))
 		other.Run(t, crane, "validate", "--remote", repository+":"+version)
+		requireChart(t, version, repository, "oci://127.0.0.1:"+port+"/team/charts/kubevirt-redfish", "--version", version, "--plain-http")
 	})
 	t.Run("a failed build keeps the previous files", func(t *testing.T) {
 		require.Error(t, checkout.Command(t.Context(), "make", "dist", "PLATFORMS=linux/none", "VULNDB=off").Run())
@@ -90,12 +90,16 @@ func TestRelease(t *testing.T) {
 		require.Error(t, err)
 		require.Contains(t, string(out), "install Node.js and npm")
 	})
-	t.Run("a version that is not a tag replaces them", func(t *testing.T) {
-		const chart = "kubevirt-redfish-0.0.0-dev-1234e56.tgz" // YAML would read this commit hash as a number
-		checkout.Run(t, "make", "dist", "PLATFORMS=linux/amd64", "VERSION=1234e56", "IMAGE="+repository)
-		requireChecksums(t, dist, chart, "kubevirt-redfish_1234e56_linux_amd64.cdx.json",
-			"kubevirt-redfish_1234e56_linux_amd64.tar.gz", "kubevirt-redfish_1234e56_oci.tar")
-		require.Equal(t, []string{repository + ":1234e56"}, chartImages(t, filepath.Join(dist, chart)))
+	t.Run("a checkout without tags adds its commit", func(t *testing.T) {
+		checkout.Run(t, "git", "tag", "--delete", "v"+version)
+		want := version + "-dev.g" + checkout.Run(t, "git", "rev-parse", "HEAD")[:12]
+		chart, files := "kubevirt-redfish-"+want+".tgz", "kubevirt-redfish_"+want+"_"
+		checkout.Run(t, "make", "dist", "PLATFORMS=linux/amd64", "IMAGE="+repository)
+		requireChecksums(t, dist, chart, files+"linux_amd64.cdx.json", files+"linux_amd64.tar.gz", files+"oci.tar")
+		requireChart(t, want, repository, filepath.Join(dist, chart))
+		config, rootDir := imageLayout(extract(t, filepath.Join(dist, files+"oci.tar"))).unpack(t, "amd64")
+		require.Equal(t, want, config.Labels["org.opencontainers.image.version"])
+		requireLinuxProgram(t, filepath.Join(rootDir, config.Entrypoint[0]), "amd64", want)
 	})
 }
 
@@ -103,7 +107,7 @@ func TestRelease(t *testing.T) {
 func clone(t *testing.T, url string) harness.Shell {
 	t.Helper()
 	// Stamping a build from Git would record the made-up version in the user's module cache.
-	s := harness.Host("MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "VERSION="+version, "DOCKER_CONFIG="+t.TempDir()).In(t.TempDir())
+	s := harness.Host("MAKEFLAGS=", "GOFLAGS=-buildvcs=false", "DOCKER_CONFIG="+t.TempDir()).In(t.TempDir())
 	s = s.With("VULNDB=file://" + filepath.Join(s.Dir, "test/dist/testdata/vulndb"))
 	s.Run(t, "git", "clone", url, ".")
 	return s
@@ -134,7 +138,7 @@ func requireChecksums(t *testing.T, dir string, names ...string) {
 
 // requireLinuxProgram checks that the program is statically linked for arch and has the licenses of the console
 // libraries beside it, and runs it if this machine can.
-func requireLinuxProgram(t *testing.T, program, arch string) {
+func requireLinuxProgram(t *testing.T, program, arch, want string) {
 	t.Helper()
 	file, err := elf.Open(program)
 	require.NoError(t, err)
@@ -146,19 +150,23 @@ func requireLinuxProgram(t *testing.T, program, arch string) {
 		require.Contains(t, licenses, text)
 	}
 	if runtime.GOOS == "linux" && runtime.GOARCH == arch {
-		requireWorkingProgram(t, program, licenses)
+		requireWorkingProgram(t, program, want, licenses)
 	}
 }
 
-// chartImages renders a packaged chart with its default values and returns the distinct images of its containers.
-func chartImages(t *testing.T, chart string) (images []string) {
+// requireChart checks the versions of a packaged chart, and that it runs the image of that version by default. chart has the
+// arguments that name it for Helm.
+func requireChart(t *testing.T, want, repository string, chart ...string) {
 	t.Helper()
 	helm, err := harness.Helm()
 	require.NoError(t, err)
-	objects := harness.Isolated(t).Run(t, helm, "template", "kubevirt-redfish", chart, "--namespace", "kubevirt-redfish")
-	for _, match := range regexp.MustCompile(`(?m)^[ -]+image: "?([^"\s]+)`).FindAllStringSubmatch(objects, -1) {
-		images = append(images, match[1])
+	metadata := strings.Split(harness.Isolated(t).Run(t, helm, append([]string{"show", "chart"}, chart...)...), "\n")
+	require.Subset(t, metadata, []string{"version: " + want, "appVersion: " + want})
+
+	objects := harness.Isolated(t).Run(t, helm, append([]string{"template", "kubevirt-redfish", "--namespace", "kubevirt-redfish"}, chart...)...)
+	images := regexp.MustCompile(`(?m)^[ -]+image: "?([^"\s]+)`).FindAllStringSubmatch(objects, -1)
+	require.NotEmpty(t, images)
+	for _, image := range images {
+		require.Equal(t, repository+":"+want, image[1])
 	}
-	slices.Sort(images)
-	return slices.Compact(images)
 }

@@ -12,14 +12,16 @@ import (
 )
 
 const (
-	root    = "../.."
-	module  = "github.com/kubevirt-redfish/kubevirt-redfish"
-	version = "v0.99.0" // exists only in the temporary repository
+	root   = "../.."
+	module = "github.com/kubevirt-redfish/kubevirt-redfish"
+	// version exists only in temporary repositories. Only their versionFile has it, so nothing can take it from elsewhere.
+	version     = "0.99.0"
+	versionFile = "internal/version/VERSION"
 )
 
 var enabled = flag.Bool("dist", false, "run the tests that build a release")
 
-// taggedRepository commits the working tree to a new repository, tags it and returns its URL.
+// taggedRepository commits the working tree to a new repository, with version in its file, tags it and returns its URL.
 func taggedRepository(t *testing.T) string {
 	t.Helper()
 	if !*enabled {
@@ -29,8 +31,10 @@ func taggedRepository(t *testing.T) string {
 	git := harness.Host("GIT_DIR="+dir, "GIT_WORK_TREE=.", "GIT_CONFIG_GLOBAL="+os.DevNull).In(root)
 	git.Run(t, "git", "init")
 	git.Run(t, "git", "add", "--all")
+	blob := git.Run(t, "git", "hash-object", "-w", harness.File(t, version+"\n"))
+	git.Run(t, "git", "update-index", "--cacheinfo", "100644,"+blob+","+versionFile)
 	git.Run(t, "git", "-c", "user.name=test", "-c", "user.email=test@example.com", "commit", "--message", "Release")
-	git.Run(t, "git", "tag", version)
+	git.Run(t, "git", "tag", "v"+version)
 	return "file://" + dir
 }
 
