@@ -37,7 +37,7 @@ const (
 // with the resources that it began with.
 func TestSoak(t *testing.T) {
 	if !*enabled {
-		t.Skip("runs in make soak: needs -soak")
+		t.Skip("runs in make soak-service: needs -soak")
 	}
 	require.True(t, *clients > 0 && *vms >= *clients && *duration >= time.Second, "need a client, a VM per client and a duration of at least 1s")
 	seed := tier.Seed(t)

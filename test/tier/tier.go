@@ -28,7 +28,7 @@ func Size[T any](short, full T) T {
 func Soak(t testing.TB) {
 	t.Helper()
 	if testing.Short() {
-		t.Skip("runs in make soak: concurrent and random")
+		t.Skip("runs in make soak-random: concurrent and random")
 	}
 }
 

@@ -37,7 +37,7 @@ func LabIsRequested() bool {
 func skipWithoutLab(t testing.TB) {
 	t.Helper()
 	if !LabIsRequested() {
-		t.Skip("needs a real control plane: make test-lab")
+		t.Skip("needs a real control plane: make test-full")
 	}
 	disableTestCache()
 }
