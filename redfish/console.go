@@ -7,7 +7,6 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
 // serveConsole upgrades a request to a console's WebSocket (DSP0266, section "WebSocket inbound access"). The request
@@ -73,7 +72,7 @@ func (r *relay) start(req *request) error {
 	}
 	header := http.Header{"X-Request-Id": req.id[:]}
 	if r.wantsStatus {
-		header.Set(oem.ConsoleStatusHeader, "true")
+		header.Set("X-Console-Status", "true") // the manual tells clients to look for it
 	}
 	var err error
 	if r.client, err = req.upgrade(header); err != nil {

@@ -89,17 +89,19 @@ func (r *bootImageRequest) source() string {
 	return serverOf(r.medium.Image)
 }
 
+func (r *bootImageRequest) mayOverwriteData() bool { return r.options.WithOneConsent().OverwriteData }
+
 func (r *bootImageRequest) auditAttrs() []slog.Attr {
 	return []slog.Attr{
 		slog.String("image", r.source()), slog.String("reset", string(r.resetType)),
-		slog.Bool("overwriteData", r.options.OverwriteData), slog.Bool("dryRun", r.options.DryRun),
+		slog.Bool("overwriteData", r.mayOverwriteData()), slog.Bool("dryRun", r.options.DryRun),
 	}
 }
 
 // describe completes a sentence that begins with the user.
 func (r *bootImageRequest) describe() string {
 	description := "requested a one-time boot of an image from " + strconv.Quote(r.source()) + " with reset " + string(r.resetType)
-	if r.options.OverwriteData {
+	if r.mayOverwriteData() {
 		description += ", allowing it to overwrite data"
 	}
 	return description

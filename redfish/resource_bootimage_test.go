@@ -105,3 +105,16 @@ func TestBootImageNamesTheInvalidParameter(t *testing.T) {
 		})
 	}
 }
+
+func TestAuditOfBootImageNamesEitherConsentToOverwriteData(t *testing.T) {
+	for consent, isNamed := range map[string]bool{
+		`"OverwriteData":true`: true,
+		`"Oem":{"KubeVirt":{"AcceptedRisks":["DataOverwritten"]}}`: true,
+		`"Oem":{"KubeVirt":{"AcceptedRisks":["GuestRunning"]}}`:    false,
+	} {
+		f := newBackend()
+		resp := serve(redfish.New(options(f)), post("operator", bootImageURI, "{"+imageURL+","+consent+"}"))
+		require.Equal(t, http.StatusAccepted, resp.Code, resp.Body.String())
+		require.Equal(t, isNamed, strings.Contains(f.machines[0].records[0].Message, "overwrite data"), consent)
+	}
+}

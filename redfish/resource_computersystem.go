@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -210,6 +211,7 @@ func (req *request) machineCollection(uri string, typ schema, name string) (cont
 func (s *Service) systemOem(m *System) oem.Object[oem.System] {
 	own := m.KubeVirt
 	own.ODataType = oemType("ComputerSystem")
+	own.ServerVersion = version.Number()
 	own.MACAddresses, own.IPAddresses = systemAddresses(m)
 	own.GraphicalConsoleURI = s.consoleURI(m.ID, GraphicalConsole)
 	own.ScreenshotURI = s.consoleURI(m.ID, ScreenshotConsole)

@@ -27,6 +27,7 @@
     </Schema>
     <Schema xmlns="http://docs.oasis-open.org/odata/ns/edm" Namespace="KubeVirt.v1_0_0">
       <ComplexType Name="ComputerSystem" BaseType="Resource.OemObject">
+        <Property Name="ServerVersion" Type="Edm.String" Nullable="false"/>
         <Property Name="Namespace" Type="Edm.String" Nullable="false"/>
         <Property Name="Name" Type="Edm.String" Nullable="false"/>
         <Property Name="UID" Type="Edm.String"/>

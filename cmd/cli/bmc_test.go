@@ -41,7 +41,7 @@ var bmcCommands = map[string]string{
 
 // mockBMC reports a system that is off.
 func mockBMC(w http.ResponseWriter, _ *http.Request) {
-	_, _ = io.WriteString(w, `{"PowerState": "Off", "VirtualMedia": {"Members": []}, "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`)
+	_, _ = io.WriteString(w, `{"PowerState": "Off", "VirtualMedia": {"Members": []}, "Oem": {"KubeVirt": {"ServerVersion": "99.0.0", "UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`)
 }
 
 // runOnMember runs a command on a control plane with one member whose BMC is at service. It returns all output.
@@ -149,7 +149,7 @@ func TestNoBMCCommandPrintsTheServersTerminalEscapes(t *testing.T) {
 func TestWarningsOfAcceptedActionsArePrinted(t *testing.T) {
 	const messages = `[{"Message": "Started.", "MessageSeverity": "OK"}, {"Message": "Quorum is lost.", "MessageSeverity": "Warning"}]`
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		body := `{"PowerState": "Off", "Oem": {"KubeVirt": {"UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`
+		body := `{"PowerState": "Off", "Oem": {"KubeVirt": {"ServerVersion": "99.0.0", "UID": "cp1-prod-0", "Risks": [], "Activities": []}}}`
 		switch path.Ext(r.URL.Path) {
 		case ".Reset":
 			body = `{"error": {"@Message.ExtendedInfo": ` + messages + `}}`

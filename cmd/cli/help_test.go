@@ -57,7 +57,8 @@ func TestEveryFlagIsShownAndDescribedInSentences(t *testing.T) {
 	for _, c := range newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands() {
 		c.Flags().VisitAll(func(flag *pflag.Flag) {
 			require.Regexp(t, `^[A-Z].*\.$`, flag.Usage, "%s --%s", c.Name(), flag.Name)
-			require.False(t, flag.Hidden, "%s --%s", c.Name(), flag.Name)
+			isRefused := c.Name() == "ui" && flag.Name == "token-file"
+			require.Equal(t, isRefused, flag.Hidden, "%s --%s", c.Name(), flag.Name)
 		})
 	}
 }

@@ -73,8 +73,8 @@ type site struct {
 	// secure and plain lead to the product.
 	secure, plain   *httptest.Server
 	changes, logins atomic.Int64
-	// omitted holds the name of a property that the server does not publish.
-	omitted atomic.Value
+	// isOld makes the server report no version.
+	isOld atomic.Bool
 }
 
 func newSite(t *testing.T) *site {
@@ -128,8 +128,8 @@ func (s *site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := response.Text
-	if name, ok := s.omitted.Load().(string); ok {
-		body = strings.ReplaceAll(body, `"`+name+`"`, `"Omitted"`)
+	if s.isOld.Load() {
+		body = strings.ReplaceAll(body, `"ServerVersion"`, `"Omitted"`)
 	}
 	w.WriteHeader(response.Status)
 	_, _ = io.WriteString(w, body)

@@ -184,19 +184,19 @@ func (c *Client) header() http.Header {
 }
 
 // DialWebSocket opens uri, which the resource at path has given. It refuses a URI on another host. It adds query to the
-// URI's own, and also returns the header of the handshake's response.
-func (c *Client) DialWebSocket(ctx context.Context, path, uri string, query url.Values) (*websocket.Conn, http.Header, error) {
+// URI's own.
+func (c *Client) DialWebSocket(ctx context.Context, path, uri string, query url.Values) (*websocket.Conn, error) {
 	base := c.service.URL(path)
 	target, err := base.Parse(uri)
 	if err != nil || !strings.EqualFold(target.Host, base.Host) {
-		return nil, nil, fmt.Errorf("refusing the BMC's ConsoleURI %q, which is not on %s", uri, base.Host)
+		return nil, fmt.Errorf("refusing the BMC's ConsoleURI %q, which is not on %s", uri, base.Host)
 	}
 	target.Scheme = strings.Replace(base.Scheme, "http", "ws", 1)
 	parameters := target.Query()
 	maps.Copy(parameters, query)
 	target.RawQuery = parameters.Encode()
 	if err := c.checkChange(ctx); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 
 	stop := func() bool { return false }
@@ -209,10 +209,10 @@ func (c *Client) DialWebSocket(ctx context.Context, path, uri string, query url.
 	conn, response, err := dialer.DialContext(httptrace.WithClientTrace(ctx, hooks), target.String(), c.header()) //nolint:bodyclose // the body is in memory
 	traced(response, err)
 	if errors.Is(err, websocket.ErrBadHandshake) {
-		return nil, nil, c.statusError(response)
+		return nil, c.statusError(response)
 	}
 	if err != nil {
-		return nil, nil, c.noResponse(http.MethodGet, target.String(), err)
+		return nil, c.noResponse(http.MethodGet, target.String(), err)
 	}
-	return conn, response.Header, nil
+	return conn, nil
 }

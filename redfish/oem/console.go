@@ -1,9 +1,5 @@
 package oem
 
-// ConsoleStatusHeader is "true" in the response to a console's handshake if the server will send [ConsoleStatus]
-// messages. A server of 81e7ac00 ignores the request for them, and a client could not tell that from a delay.
-const ConsoleStatusHeader = "X-Console-Status"
-
 // ConsoleState tells whether the server reaches the guest. An open WebSocket alone does not, because the server attaches
 // after the handshake, and again to each new VMI.
 type ConsoleState string

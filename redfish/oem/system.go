@@ -2,9 +2,12 @@ package oem
 
 import "github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 
-// System is Oem.KubeVirt of a ComputerSystem. A backend leaves the type, the addresses and the URIs to the service.
+// System is Oem.KubeVirt of a ComputerSystem. A backend leaves the type, the version, the addresses and the URIs to the service.
 type System struct {
-	ODataType       string `json:"@odata.type"`
+	ODataType string `json:"@odata.type"`
+	// ServerVersion is the number of the server's release, without the suffix of a build. It is absent up to 0.7.0, whose
+	// Manager reports whatever its builder has called it.
+	ServerVersion   string `json:",omitempty"`
 	Namespace       string
 	Name            string
 	UID             NullableString // of the VM
@@ -30,7 +33,7 @@ type System struct {
 	Member              *Member `json:",omitempty"`
 	GraphicalConsoleURI string  `json:",omitempty"`
 	ScreenshotURI       string  `json:",omitempty"`
-	// Report is for the project's own clients, which change nothing through a backend that leaves it zero.
+	// Report is for the project's own clients.
 	risk.Report
 }
 

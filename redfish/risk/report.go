@@ -8,7 +8,7 @@ import (
 
 // Report holds the properties of Oem.KubeVirt that a client reads before and after an action.
 type Report struct {
-	// The server publishes Risks and Activities even if they are empty. Clients change nothing if either is nil.
+	// The server publishes Risks and Activities even if they are empty.
 	Risks      []Risk     `json:",omitzero"`
 	Activities []Activity `json:",omitzero"`
 	// NextFirmware is what an image must be bootable with. It is empty if that is unknown.

@@ -88,7 +88,6 @@ describe('the Boot tab', { concurrency: 3 }, () => {
     assert.deepEqual((await reset).postDataJSON(), {
       Image: `${images.url}/new.iso`,
       ResetType: 'ForceRestart',
-      OverwriteData: true,
       Oem: { KubeVirt: { AcceptedRisks: ['DataOverwritten', 'GuestRunning'] } },
     });
     await bootedFromCd('running');

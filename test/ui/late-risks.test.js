@@ -126,7 +126,7 @@ describe('a risk that comes up late', { concurrency: 2 }, () => {
     const sent = page.waitForRequest('**/KubeVirt.BootImage');
     await consent(page, 'Boot');
     const Oem = { KubeVirt: { AcceptedRisks: ['DataOverwritten', 'GuestRunning'] } };
-    assert.deepEqual((await sent).postDataJSON(), { Image, ResetType: 'GracefulRestart', OverwriteData: true, Oem });
+    assert.deepEqual((await sent).postDataJSON(), { Image, ResetType: 'GracefulRestart', Oem });
     await button(page, 'Cancel boot').waitFor();
   });
 

@@ -98,7 +98,7 @@ describe('control planes', { concurrency: 2 }, () => {
     await consent(page, 'Boot');
     await button(page, 'Cancel boot').waitFor();
     const Oem = { KubeVirt: { AcceptedRisks: ['DataOverwritten', 'GuestRunning'] } };
-    assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', OverwriteData: true, Oem }]);
+    assert.deepEqual(writes, [{ Image, ResetType: 'GracefulRestart', Oem }]);
 
     await page.goto(`${server.url}/ui/#/systems/cp1.data-1/boot`);
     await heading(page, 'cp1.data-1').waitFor();

@@ -8,12 +8,13 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 )
 
 const connectTimeout = 30 * time.Second
 
 type computerSystem struct {
+	bmcaccess.Evidence
 	SerialConsole struct {
 		WebSocket *struct {
 			ServiceEnabled bool
@@ -22,22 +23,25 @@ type computerSystem struct {
 	}
 }
 
-// open discovers the console and connects to it. It also reports whether the server will send its status.
-func (s *session) open(ctx context.Context) (conn *websocket.Conn, sendsStatus bool, err error) {
+// open discovers the console and connects to it.
+func (s *session) open(ctx context.Context) (*websocket.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	defer s.client.CloseIdleConnections() // whatever ends the console would have broken them too
 	var system computerSystem
 	if err := s.client.Get(ctx, s.address.Path(), &system); err != nil {
-		return nil, false, err
+		return nil, err
+	}
+	// Input waits for the server's status, which an old one never sends.
+	if err := system.CheckServerVersion(); err != nil {
+		return nil, err
 	}
 	console := system.SerialConsole.WebSocket
 	if console == nil {
-		return nil, false, errors.New("the BMC offers no serial console over WebSocket")
+		return nil, errors.New("the BMC offers no serial console over WebSocket")
 	}
 	if !console.ServiceEnabled {
-		return nil, false, errors.New("consoles are turned off; an administrator can turn them on with console.enabled, in the Helm values or the configuration")
+		return nil, errors.New("consoles are turned off; an administrator can turn them on with console.enabled, in the Helm values or the configuration")
 	}
-	conn, header, err := s.client.DialWebSocket(ctx, s.address.Path(), console.ConsoleURI, url.Values{"status": {"true"}})
-	return conn, header.Get(oem.ConsoleStatusHeader) == "true", err
+	return s.client.DialWebSocket(ctx, s.address.Path(), console.ConsoleURI, url.Values{"status": {"true"}})
 }

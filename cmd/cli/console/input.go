@@ -51,7 +51,7 @@ func (s *session) readInput(ctx context.Context) {
 func (s *session) deliver(ctx context.Context, keys []byte) {
 	for {
 		gate := s.gate.Load()
-		isOpen := gate.state == oem.ConsoleConnected || gate.state == stateUnreported
+		isOpen := gate.state == oem.ConsoleConnected
 		if s.Interactive && !isOpen {
 			if slices.Contains(keys, interruptKey) {
 				s.detach()

@@ -82,11 +82,7 @@ func (s *session) connect(ctx context.Context, delay time.Duration) (*websocket.
 	case <-time.After(delay):
 	case <-ctx.Done():
 	}
-	conn, sendsStatus, err := s.open(ctx)
-	if err == nil && !sendsStatus {
-		s.setStatus(oem.ConsoleStatus{State: stateUnreported})
-	}
-	return conn, err
+	return s.open(ctx)
 }
 
 // relay copies in both directions until the connection or ctx ends. It never returns nil.
@@ -153,9 +149,6 @@ func (s *session) handleMessage(messageType int, message []byte) error {
 		}
 		s.setStatus(status)
 		return nil
-	}
-	if s.status.State == stateUnreported {
-		s.setStatus(oem.ConsoleStatus{State: oem.ConsoleConnected})
 	}
 	if _, err := s.Out.Write(message); err != nil {
 		return fmt.Errorf("failed to write the output: %w", err)

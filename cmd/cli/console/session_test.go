@@ -15,13 +15,18 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/version"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func systemWith(uri string) http.HandlerFunc {
-	return respond(http.StatusOK, fmt.Sprintf(`{"SerialConsole": {"WebSocket": {"ServiceEnabled": true, "ConsoleURI": %q}}}`, uri))
+	return currentSystem(fmt.Sprintf(`{"WebSocket": {"ServiceEnabled": true, "ConsoleURI": %q}}`, uri))
+}
+
+func currentSystem(serialConsole string) http.HandlerFunc {
+	return respond(http.StatusOK, fmt.Sprintf(`{"SerialConsole": %s, "Oem": {"KubeVirt": {"ServerVersion": %q}}}`, serialConsole, version.Number()))
 }
 
 func respond(status int, body string) http.HandlerFunc {
@@ -40,12 +45,8 @@ func upgrade(serve func(*websocket.Conn)) http.HandlerFunc {
 }
 
 func upgradeWithStatus(serve func(*websocket.Conn)) http.HandlerFunc {
-	return upgradeWithHeader(http.Header{oem.ConsoleStatusHeader: {"true"}}, serve)
-}
-
-func upgradeWithHeader(header http.Header, serve func(*websocket.Conn)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		if conn, err := new(websocket.Upgrader).Upgrade(w, r, header); err == nil {
+		if conn, err := new(websocket.Upgrader).Upgrade(w, r, nil); err == nil {
 			serve(conn)
 			_ = conn.Close()
 		}
@@ -139,9 +140,8 @@ func TestCredentialsStayOnTheSystemsHost(t *testing.T) {
 }
 
 func TestResponseWithoutAConsoleIsAnError(t *testing.T) {
-	for body, want := range map[string]string{"{}": "offers no serial console", "<html>": "invalid Redfish response"} {
-		require.Contains(t, attach(t, Options{}, respond(http.StatusOK, body))[0], want)
-	}
+	require.Contains(t, attach(t, Options{}, currentSystem("{}"))[0], "offers no serial console")
+	require.Contains(t, attach(t, Options{}, respond(http.StatusOK, "<html>"))[0], "invalid Redfish response")
 }
 
 func TestUserCanDetachWhileReconnecting(t *testing.T) {

@@ -5,10 +5,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
-// stateUnreported is the state of a connection to a server of 81e7ac00, which sends no status, until the guest prints
-// something. Input must pass meanwhile, because a guest at a prompt prints nothing until it gets some.
-const stateUnreported oem.ConsoleState = "Unreported"
-
 // setStatus opens or closes the gate for input, and then tells the user, who may type as soon as the notice appears.
 func (s *session) setStatus(status oem.ConsoleStatus) {
 	wasConnected := s.status.State == oem.ConsoleConnected
@@ -36,7 +32,5 @@ func (s *session) setStatus(status oem.ConsoleStatus) {
 		s.Notify("no guest is running; the console starts when the system is powered on")
 	case oem.ConsoleReconnecting:
 		s.Notify("reconnecting: " + text.Printable(status.Detail))
-	case stateUnreported:
-		s.Notify("opened the console of " + s.address.SystemID + ", but this server does not say whether it reaches the guest" + howToDetach)
 	}
 }

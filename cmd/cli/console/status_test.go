@@ -11,6 +11,7 @@ import (
 	"github.com/gorilla/websocket"
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/bmcaccess"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
@@ -140,10 +141,9 @@ func TestStatusIsRequestedBesideTheURIsOwnQuery(t *testing.T) {
 	require.Equal(t, "port=1&status=true", <-query)
 }
 
-func TestServerWithoutStatusGetsInputAtOnce(t *testing.T) {
-	var out strings.Builder
-	o := Options{In: strings.NewReader("\r"), Out: &out}
-	require.Equal(t, []string{"opened the console of vm, but this server does not say whether it reaches the guest", connected, refused},
-		attach(t, o, systemWith("/console"), upgradeWithHeader(nil, echoOnce)))
-	require.Equal(t, "\r", out.String())
+func TestOldServerIsRefusedInsteadOfAwaitingItsStatus(t *testing.T) {
+	old := respond(http.StatusOK, `{"SerialConsole": {"WebSocket": {"ServiceEnabled": true, "ConsoleURI": "/console"}}}`)
+	lines := attach(t, Options{}, old, closeWith(websocket.ClosePolicyViolation, ""))
+	require.Len(t, lines, 1)
+	require.Contains(t, lines[0], bmcaccess.ErrOldServer.Error())
 }

@@ -332,7 +332,7 @@ func runChecks(ctx context.Context, c client.Client, namespace string) (report, 
 	if err != nil {
 		return nil, err
 	}
-	in.own = build{version: "v1"}
+	in.version = "v1"
 	in.readLog = func(context.Context, *corev1.Pod, string) ([]byte, error) { return nil, nil }
 	return in.runChecks(ctx)
 }

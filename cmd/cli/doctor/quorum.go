@@ -42,7 +42,7 @@ func (in *installation) checkConnections(ctx context.Context) (r report) {
 	return orPassed(r, "No control plane waits to be connected to its target cluster.")
 }
 
-// checkResetProtection finds the value that 81e7ac00 and earlier have stored in every control plane that named none.
+// checkResetProtection finds the value that 0.6.0 and earlier have stored in every control plane that named none.
 func (in *installation) checkResetProtection(context.Context) (r report) {
 	if len(in.planes) == 0 {
 		return nil

@@ -38,7 +38,7 @@ func redactLog(log string) string {
 	return kept.String()
 }
 
-// isSafeLogLine also has to judge the logs of cec4f179 and earlier releases, which have the bodies of Secrets at levels
+// isSafeLogLine also has to judge the logs of 0.4.0 and earlier releases, which have the bodies of Secrets at levels
 // such as DEBUG and DEBUG-4. It requires a whole entry, because the tail of a log can begin within a long line.
 func isSafeLogLine(line string) bool {
 	var entry struct{ Level string }

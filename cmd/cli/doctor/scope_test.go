@@ -149,7 +149,7 @@ func TestEachExcessGetsOneWarning(t *testing.T) {
 	}
 }
 
-func TestControllerWithoutItsWatchOfSecretsOnlyWarns(t *testing.T) {
+func TestControllerWithoutItsWatchOfSecretsFails(t *testing.T) {
 	var shipped rbacv1.ClusterRole
 	must(must(readShipped()).decode(clusterRole, permission.ControllerNamespaceRole, &shipped))
 	for i := range shipped.Rules {
@@ -158,7 +158,7 @@ func TestControllerWithoutItsWatchOfSecretsOnlyWarns(t *testing.T) {
 	earlier := objects{"ClusterRole /" + permission.ControllerNamespaceRole: "rules: " + string(must(json.Marshal(shipped.Rules)))}
 	found := problems(newCluster(narrow(), earlier).runAll(t))
 	require.Equal(t, []preflight.Check{"controller-rbac"}, checksOf(found))
-	require.Equal(t, warning, found[0].Status)
+	require.Equal(t, failed, found[0].Status)
 	require.Contains(t, found[0].Reason, "list, watch secrets")
 }
 

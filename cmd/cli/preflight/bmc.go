@@ -90,7 +90,7 @@ func (p *Prober) checkIdentity(ctx context.Context, t bmcaccess.Target, address 
 	switch {
 	case err == nil:
 		return preflight.Result{Status: preflight.Passed}
-	case errors.Is(err, bmcaccess.ErrReadOnly):
+	case errors.Is(err, bmcaccess.ErrOldServer):
 		return preflight.NotChecked.Because("Member %s: %v.", t.VM.Name, err).WithFix("check spec.bmc.url, and upgrade the server")
 	default:
 		return preflight.Failed.Because("Member %s: %v.", t.VM.Name, err).WithFix("set spec.bmc.url to this cluster's BMC server")

@@ -38,7 +38,7 @@ func TestBMCCheckVerifiesTLSAndCredentials(t *testing.T) {
 		} else if password != "right one" && r.URL.Path != "/redfish/v1/" {
 			w.WriteHeader(http.StatusUnauthorized)
 		}
-		_, _ = w.Write([]byte(`{"Oem": {"KubeVirt": {"UID": "a", "Risks": [], "Activities": []}}}`))
+		_, _ = w.Write([]byte(`{"Oem": {"KubeVirt": {"ServerVersion": "99.0.0", "UID": "a"}}}`))
 	}))
 	defer server.Close()
 	roots := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})

@@ -163,5 +163,5 @@ func TestRehearsalChangesNothingThroughAServerWithoutRisks(t *testing.T) {
 	report := p.rehearse(t.Context(), &v1alpha1.VirtualizedControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1"}}, nil)
 	failures := report.With(preflight.Failed)
 	require.Len(t, failures, 1)
-	require.Contains(t, failures[0].Reason, "does not publish the risks of a change; upgrade it")
+	require.Contains(t, failures[0].Reason, "its version is 0.7.0 or earlier")
 }

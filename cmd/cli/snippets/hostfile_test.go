@@ -90,7 +90,7 @@ func TestReinstallDoesNotChangeAHostThatWasWrittenAsProvisioned(t *testing.T) {
 	require.Regexp(t, "warning: worker-1: kept as it is .* another externallyProvisioned;", warnings)
 }
 
-// testdata/released-pool is the output of a2c89964, which disabled cleaning.
+// testdata/released-pool is the output of 0.5.0, which disabled cleaning.
 func TestDirectoryOfAReleaseGrowsToo(t *testing.T) {
 	p, dir := newExamplePool(t), t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/released-pool")))

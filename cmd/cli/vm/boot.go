@@ -63,7 +63,7 @@ func (b *bootOperation) check(ctx context.Context, risks []risk.Risk) (_ []risk.
 		return nil, err
 	}
 	preview := b.request
-	preview.accept(b.accepted.withAll(risks)) // a dry run changes nothing, and the user is asked after it
+	preview.Oem = b.accepted.withAll(risks).oem() // a dry run changes nothing, and the user is asked after it
 	unchecked, err := b.dryRunBoot(ctx, preview)
 	if err != nil {
 		return nil, err
@@ -107,7 +107,7 @@ func (b *bootOperation) repeatsInstaller() bool {
 }
 
 func (b *bootOperation) run(ctx context.Context) error {
-	b.request.accept(b.accepted) // which now includes the user's answer
+	b.request.Oem = b.accepted.oem() // which now includes the user's answer
 	if b.mustAnnotate() {
 		return b.withDiskFirst(ctx, b.bootImage)
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 // bootRequest holds the parameters of the action.
@@ -18,7 +17,6 @@ type bootRequest struct {
 	Image string
 	sourceAccess
 	ResetType       redfish.ResetType
-	OverwriteData   bool
 	UploadSizeBytes int64  `json:",omitempty"`
 	UploadID        string `json:"UploadId,omitempty"`
 	DryRun          bool   `json:",omitempty"`
@@ -28,8 +26,7 @@ type bootRequest struct {
 // newBootRequest checks a local file against the VM's firmware. A stopped VM gets On, which is refused if it has started
 // since.
 func newBootRequest(system computerSystem, i *image, accepted consent) (bootRequest, error) {
-	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart}
-	r.accept(accepted)
+	r := bootRequest{Image: i.uri, sourceAccess: i.access, ResetType: redfish.ResetForceRestart, Oem: accepted.oem()}
 	if system.PowerState == redfish.PowerOff {
 		r.ResetType = redfish.ResetOn
 	}
@@ -39,11 +36,6 @@ func newBootRequest(system computerSystem, i *image, accepted consent) (bootRequ
 	r.UploadSizeBytes = i.file.Size()
 	r.UploadID = i.uploadID
 	return r, localRefusal(i.file.Check(system.Oem.KubeVirt.NextFirmware))
-}
-
-func (r *bootRequest) accept(accepted consent) {
-	r.OverwriteData = accepted.covers(risk.DataOverwritten)
-	r.Oem = accepted.oem()
 }
 
 // bootPath is not the advertised target, whose ID may be a bare name.

@@ -60,6 +60,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	}
 	cmdutil.AddNamespaceFlag(cmd, "Look for the VM in this `NAMESPACE`. The default comes from the kubeconfig context.")
 	f.bmc.AddTo(cmd)
+	cmd.Flag("token-file").Hidden = true // a browser logs in with a password only
 	cmd.Flags().Uint16Var(&f.port, "port", 0, "Listen on this `PORT` of 127.0.0.1. The default is any free port.")
 	cmd.Flags().BoolVar(&f.noBrowser, "no-browser", false, "Print the link, but do not open a browser.")
 	return factory.WithCluster(cmd, cmdutil.ClusterCommand{BMC: &f.bmc, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
@@ -99,15 +100,12 @@ func (f *uiFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connec
 	defer func() { err = errors.Join(err, opened.endAll(ctx)) }()
 	if !f.vms.IsSet() {
 		// A user who must change the password can read nothing yet, and the page asks for a new one.
-		if err := d.tolerateReadOnly(bmcaccess.VerifyServer(ctx, d.client)); err != nil && !bmcclient.HasStatus(err, http.StatusForbidden) {
+		if err := bmcaccess.VerifyServer(ctx, d.client); err != nil && !bmcclient.HasStatus(err, http.StatusForbidden) {
 			return err
 		}
 	}
-	if d.refusal != nil {
-		cmdutil.Warn(cmd, d.refusal.Error())
-	}
 	login := newLogin(session, d.page)
-	return f.serve(ctx, cmd, newHandler(d, login, opened), login)
+	return f.serve(ctx, cmd, newHandler(d.client, login, opened), login)
 }
 
 // destination is the server to which the command leads the browser.
@@ -115,17 +113,6 @@ type destination struct {
 	client *bmcclient.Client
 	// page is the one to open.
 	page string
-	// refusal, if set, answers every change. The page comes from the server, so it may not refuse by itself.
-	refusal error
-}
-
-// tolerateReadOnly takes the result of a verification, and returns it unless the server can still be viewed.
-func (d *destination) tolerateReadOnly(err error) error {
-	if !errors.Is(err, bmcaccess.ErrReadOnly) {
-		return err
-	}
-	d.refusal = err
-	return nil
 }
 
 func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Connection) (*destination, error) {
@@ -146,7 +133,7 @@ func (f *uiFlags) connect(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 		return nil, err
 	}
 	d := &destination{client: access.NewClient(), page: ui.Path + "#/systems/" + url.PathEscape(access.Address.SystemID)}
-	if err := d.tolerateReadOnly(access.Verify(ctx, d.client)); err != nil {
+	if err := access.Verify(ctx, d.client); err != nil {
 		d.client.CloseIdleConnections()
 		return nil, fmt.Errorf("VM %s: %w", targets[0].VM.Name, err)
 	}

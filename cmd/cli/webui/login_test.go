@@ -16,7 +16,7 @@ import (
 func redeem(t *testing.T, l *login, host, code string) string {
 	request, response := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "http://"+host+"/login/", nil), httptest.NewRecorder()
 	request.Header.Set(codeHeader, code)
-	newHandler(&destination{client: bmcclient.NewClient("", "", bmcclient.Transport{})}, l, new(sessions)).ServeHTTP(response, request)
+	newHandler(bmcclient.NewClient("", "", bmcclient.Transport{}), l, new(sessions)).ServeHTTP(response, request)
 	return response.Body.String()
 }
 
@@ -41,7 +41,7 @@ func TestTheProxyAddsNoLoginAndKeepsForeignOriginsForeign(t *testing.T) {
 	received := make(chan http.Header, 1)
 	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { received <- r.Header }))
 	defer server.Close()
-	handler := newHandler(&destination{client: bmcclient.NewClient(bmc.Service(server.URL), "Basic secret", bmcclient.Transport{})}, newLogin(bmcclient.Session{Token: "secret"}, ""), new(sessions))
+	handler := newHandler(bmcclient.NewClient(bmc.Service(server.URL), "Basic secret", bmcclient.Transport{}), newLogin(bmcclient.Session{Token: "secret"}, ""), new(sessions))
 	for origin, want := range map[string]string{"http://127.0.0.1:1": server.URL, "http://127.0.0.1:2": "http://127.0.0.1:2"} {
 		request := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "http://127.0.0.1:1/redfish/v1/Systems", nil)
 		request.Header = http.Header{"Origin": {origin}, "Cookie": {"a=b"}}

@@ -14,29 +14,18 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 )
 
-func newHandler(d *destination, login *login, opened *sessions) http.Handler {
+func newHandler(client *bmcclient.Client, login *login, opened *sessions) http.Handler {
 	mux := http.NewServeMux()
 	login.addTo(mux)
-	mux.Handle("/", opened.finishLogins(newProxy(d.client, opened)))
+	mux.Handle("/", opened.finishLogins(newProxy(client, opened)))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		// Another site can make its own name resolve to 127.0.0.1.
 		if host := (&url.URL{Host: r.Host}).Hostname(); host != "127.0.0.1" && host != "localhost" {
 			http.Error(w, "use 127.0.0.1 or localhost", http.StatusMisdirectedRequest)
 			return
 		}
-		if d.refusal != nil && isChange(r) {
-			writeError(w, http.StatusForbidden, d.refusal.Error())
-			return
-		}
 		mux.ServeHTTP(w, r)
 	})
-}
-
-// isChange is true for a console too, as it is for [bmcclient.Client], but not for logging in or out.
-func isChange(r *http.Request) bool {
-	isLogin := r.URL.Path == "/login/" || isSessionRequest(r)
-	isRead := r.Method == http.MethodGet && r.Header.Get("Upgrade") == ""
-	return !isLogin && !isRead
 }
 
 func newProxy(client *bmcclient.Client, opened *sessions) http.Handler {

@@ -68,7 +68,7 @@ func TestALoginInProgressIsEndedToo(t *testing.T) {
 	logIn := func() int {
 		response := httptest.NewRecorder()
 		request := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://localhost"+bmcclient.SessionsPath, nil)
-		newHandler(&destination{client: opened.client}, newLogin(bmcclient.Session{}, ""), opened).ServeHTTP(response, request)
+		newHandler(opened.client, newLogin(bmcclient.Session{}, ""), opened).ServeHTTP(response, request)
 		return response.Code
 	}
 	var running sync.WaitGroup

@@ -262,13 +262,13 @@ func TestNoCredentialsAreSentInDoubt(t *testing.T) {
 	}
 }
 
-func TestEvenAForwardedPortTakesNoChangeToAServerWithoutRisks(t *testing.T) {
+func TestEvenAForwardedPortTakesNoChangeToAnOldServer(t *testing.T) {
 	w := newWorld(t, nil)
 	w.Report = func(string) {}
 	access, err := w.find(t)
 	require.NoError(t, err)
 	require.True(t, access.route.forwarded)
-	require.ErrorIs(t, access.NewClient().Send(t.Context(), http.MethodPatch, access.Address.Path(), nil, nil), ErrReadOnly)
+	require.ErrorIs(t, access.NewClient().Send(t.Context(), http.MethodPatch, access.Address.Path(), nil, nil), ErrOldServer)
 }
 
 func TestAnotherVMWithTheIDAsItsNameIsNotTheTarget(t *testing.T) {

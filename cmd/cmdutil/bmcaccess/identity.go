@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/url"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -13,14 +12,10 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 )
 
-var (
-	// ErrOtherVM means that the system is not the VM that was selected.
-	ErrOtherVM = errors.New("the server has another VM of that name")
-	// ErrReadOnly means that the server does not publish what the checks of a change need.
-	ErrReadOnly = errors.New("no change is sent to this server")
-)
+// ErrOtherVM means that the system is not the VM that was selected.
+var ErrOtherVM = errors.New("the server has another VM of that name")
 
-// Evidence is the part of a ComputerSystem that says which VM it is, and what a change would do. A copy of a VM keeps all
+// Evidence is the part of a ComputerSystem that says which VM it is, and which server offers it. A copy of a VM keeps all
 // but the UID, also its firmware UUID.
 type Evidence struct {
 	Oem oem.Object[oem.System]
@@ -30,23 +25,6 @@ type Evidence struct {
 type System interface{ evidence() *Evidence }
 
 func (e *Evidence) evidence() *Evidence { return e }
-
-// checkComplete is the one home of the rule that nothing is changed through a server that does not publish risks. A
-// missing list is not an empty one, and no consent can cover risks that are unknown.
-func (e *Evidence) checkComplete() error {
-	var missing string
-	switch vm := &e.Oem.KubeVirt; {
-	case vm.Risks == nil:
-		missing = "the risks of a change"
-	case vm.UID == "":
-		missing = "the VM's UID"
-	case vm.Activities == nil:
-		missing = "the changes that are under way"
-	default:
-		return nil
-	}
-	return fmt.Errorf("%w, because it does not publish %s; upgrade it to the version of this command", ErrReadOnly, missing)
-}
 
 // compare fails if the system is known to be another VM.
 func (a *Access) compare(system *Evidence) error {
@@ -63,13 +41,12 @@ func (a *Access) compare(system *Evidence) error {
 	return nil
 }
 
-// ReadForChange is [Access.ReadSystem] for a system that a change is decided on. It returns [ErrReadOnly] unless that is
-// known to be the selected VM, and has its risks.
+// ReadForChange is [Access.ReadSystem] for a system that a change is decided on. It also returns [ErrOldServer].
 func (a *Access) ReadForChange(ctx context.Context, c *bmcclient.Client, into System) error {
 	if err := a.ReadSystem(ctx, c, into); err != nil {
 		return err
 	}
-	return into.evidence().checkComplete()
+	return into.evidence().CheckServerVersion()
 }
 
 // Verify fails if [Access.ReadForChange] does. The client of [Access.Client] calls it before each change.
@@ -81,16 +58,4 @@ func (a *Access) Verify(ctx context.Context, c *bmcclient.Client) error {
 func VerifyAddress(ctx context.Context, t Target, address bmc.Address, c *bmcclient.Client) error {
 	a := Access{Address: address, target: t, outcomes: new(outcomes)}
 	return a.Verify(ctx, c)
-}
-
-// VerifyServer is [Access.Verify] when no VM is selected. It judges the server by its first system, if it shows any.
-func VerifyServer(ctx context.Context, c *bmcclient.Client) error {
-	var page struct{ Members []Evidence }
-	if err := c.GetExpanded(ctx, bmc.ServiceRoot+"Systems", 1, url.Values{"$top": {"1"}}, &page); err != nil {
-		return err
-	}
-	if len(page.Members) == 0 || page.Members[0].Oem.KubeVirt.Name == "" { // it may be deleted during the expansion
-		return nil
-	}
-	return page.Members[0].checkComplete()
 }

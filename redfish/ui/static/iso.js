@@ -62,7 +62,6 @@ function propose({ image, force }, systems, subject, risks) {
       body: {
         ...image,
         ResetType: resetType(system, accepted, force.checked),
-        OverwriteData: accepted.includes('DataOverwritten'),
         Oem: oemParameter(accepted),
       },
     }),

@@ -15,7 +15,6 @@ import {
   taskName,
   warningsOf,
 } from './redfish.js';
-import { requireRisks } from './risk.js';
 import { errorText } from './widgets.js';
 
 /** @typedef {import('./redfish.js').Task} Task */
@@ -174,12 +173,6 @@ export class Machine {
    * @param {string} name @param {string} method @param {string} uri @param {object} [body]
    */
   async perform(name, method, uri, body) {
-    try {
-      requireRisks(this.snapshot?.system);
-    } catch (error) {
-      this.#reportNotSent(name, error);
-      return error;
-    }
     let failure = null;
     /** @type {Report} */
     const report = { severity: 'OK', text: `${name}: sending…` };

@@ -30,7 +30,7 @@ import { currentSession, hasStatus, request } from './api.js';
  *   Actions: {'#ComputerSystem.Reset': {'ResetType@Redfish.AllowableValues': string[]}},
  *   Oem: {KubeVirt: {RunStrategy: string | null, PrintableStatus: string | null, GuestOS: string | null,
  *     Instancetype: string | null, Phase: string | null, Conditions: Condition[], Member?: Member,
- *     Risks?: Risk[], NextBoot?: string[], BootsAfterImage?: string,
+ *     Risks: Risk[], NextBoot?: string[], BootsAfterImage?: string,
  *     ImageBoot?: {State: string}, InstallationEnded?: boolean, ScreenshotURI?: string}}
  * }} System
  */

@@ -7,35 +7,21 @@ import * as ui from './widgets.js';
 /** @typedef {import('./redfish.js').Risk} Risk */
 /** A risk, and the system that has it. @typedef {Risk & {system: System}} Found */
 
-/**
- * Returns the system's risks, or throws. Every change passes through here: a missing list is not an empty one, and no
- * consent can cover risks that are unknown.
- * @param {System | undefined} system
- */
-export function requireRisks(system) {
-  const risks = system?.Oem.KubeVirt.Risks;
-  if (risks) return risks;
-  throw new Error(
-    'The server does not publish the risks of a change, so this page changes nothing through it. Upgrade all of its replicas, and then reload the page.',
-  );
-}
-
 /** @param {System} system @param {string} id */
 function hasRisk(system, id) {
-  return requireRisks(system).some((risk) => risk.Id === id);
+  return system.Oem.KubeVirt.Risks.some((risk) => risk.Id === id);
 }
 
 /** The same ID can also be a mere warning. @param {System} system @param {string} id */
 export function needsConsent(system, id) {
-  return requireRisks(system).some((risk) => risk.Id === id && risk.Consent);
+  return system.Oem.KubeVirt.Risks.some((risk) => risk.Id === id && risk.Consent);
 }
 
 /** Returns the risks of sending an action to all of the systems. @param {string} action @param {System[]} systems @returns {Found[]} */
 export function risksOf(action, systems) {
   return systems.flatMap((system) => {
     const siblings = systems.filter((other) => groupOf(other) === groupOf(system));
-    return requireRisks(system)
-      .filter(({ Actions }) => Actions.includes(action))
+    return system.Oem.KubeVirt.Risks.filter(({ Actions }) => Actions.includes(action))
       .filter(({ Id, MinSystems = 0 }) => siblings.filter((other) => hasRisk(other, Id)).length >= MinSystems)
       .map((risk) => ({ ...risk, system }));
   });
@@ -43,9 +29,8 @@ export function risksOf(action, systems) {
 
 /** Returns the risks of a boot override for the target. @param {string} target @param {System} system @returns {Found[]} */
 export function overrideRisks(target, system) {
-  return requireRisks(system)
-    .filter(({ OverrideTargets = [] }) => OverrideTargets.includes(target))
-    .map((risk) => ({ ...risk, system }));
+  const { Risks } = system.Oem.KubeVirt;
+  return Risks.filter((risk) => risk.OverrideTargets?.includes(target)).map((risk) => ({ ...risk, system }));
 }
 
 /**

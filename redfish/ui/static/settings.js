@@ -1,10 +1,8 @@
 // What the pages of accounts, sessions and the certificate share.
-import { request } from './api.js';
 import { confirm } from './dialog.js';
 import { el, render } from './dom.js';
 import { refresher } from './live.js';
-import { readOwnAccount, root } from './redfish.js';
-import { requireRisks } from './risk.js';
+import { readOwnAccount } from './redfish.js';
 import * as ui from './widgets.js';
 
 /** @typedef {import('./dom.js').Child} Child */
@@ -44,7 +42,6 @@ export function settingsPage(title, build) {
     /** @type {Ask} */
     function ask(question, fields, send) {
       async function submit() {
-        await checkServer();
         outcome.replaceChildren(ui.notice('OK', await send().finally(refresh)));
       }
       return confirm({ ...question, signal, submit }, fields);
@@ -53,12 +50,6 @@ export function settingsPage(title, build) {
     main.replaceChildren(el('div', { class: 'stack' }, el('h1', {}, title), outcome, stale, content));
     refresh();
   };
-}
-
-/** Rejects if nothing may be changed through the server. These pages have no system, so the first one stands in. */
-async function checkServer() {
-  const [system] = (await request('GET', `${root}/Systems?$expand=.&$top=1`)).Members;
-  if (system?.Id) requireRisks(system); // it may be deleted during the expansion
 }
 
 /** Decides only which buttons are shown. The server authorizes each request. */
