@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -24,14 +23,6 @@ import (
 )
 
 const crdVersion = "kubevirt-redfish.io/v1alpha1"
-
-// removedDefaults are deliberate differences from the baseline. Each has a step in docs/reference/release-notes.md.
-var removedDefaults = []string{
-	"v1alpha1.spec.bmc.resetProtection", // Warn let a reset end quorum during a drain
-}
-
-// addedDefaults are such differences too. Without them, Helm and Flux take a control plane that has no status for ready.
-var addedDefaults = []string{"v1alpha1.status", "v1alpha1.status.observedGeneration"}
 
 func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 	t.Parallel()
@@ -53,12 +44,6 @@ func TestReleasedCRDFieldsAreUnchanged(t *testing.T) {
 		}
 		for path, want := range released.Fields {
 			got := fields[path]
-			if slices.Contains(removedDefaults, path) {
-				delete(want, "default")
-			}
-			if slices.Contains(addedDefaults, path) && strings.Contains(file, "virtualizedcontrolplanes") {
-				delete(got, "default")
-			}
 			if want["enum"] != nil && got["enum"] != nil { // new values are compatible
 				require.Subset(t, got["enum"], want["enum"], "%s: %s", file, path)
 				got["enum"] = want["enum"]

@@ -28,7 +28,7 @@ var (
 	sessionTime = regexp.MustCompile(`"(created|used)":\d+`)
 )
 
-// release is the name of a directory in testdata: the commit that the fixtures in it describe.
+// release is the name of a directory in testdata: the version that the fixtures in it describe.
 type release string
 
 // baseline is the only release that has fixtures of its interfaces.
@@ -73,10 +73,10 @@ func (r release) read(t *testing.T, name string) string {
 	return string(data)
 }
 
-// serverConfig returns server.yaml after the step in docs/reference/release-notes.md: an administrator names their role.
+// serverConfig returns server.yaml after a step in the release notes of 0.7.0: an administrator names their role.
 func (r release) serverConfig(t *testing.T) string {
 	t.Helper()
-	return strings.Replace(r.read(t, "server.yaml"), `chassis: ["*"]`, `role: Administrator, chassis: ["*"]`, 1)
+	return strings.Replace(r.read(t, "server.yaml"), "admin-password, chassis:", "admin-password, role: Administrator, chassis:", 1)
 }
 
 // stores reports whether the release writes the annotation with that name, which is without its prefix.

@@ -3,6 +3,7 @@ package compat
 import (
 	"encoding/json"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -27,6 +28,7 @@ type step struct {
 	Status   int    // a write may omit it, if the timing decides between 200, 202 and 204
 	Contains any    // the response may have more members; for an Object, see indexObject
 	Spec     any    // must match exactly
+	Has      string // text that the response must have, such as one item of a long list
 	Lacks    string // text that the response must not have, such as a label's key
 	Prints   string // a stored value that the command must show, never prose
 }
@@ -70,10 +72,14 @@ func (s step) run(t *testing.T, c *cluster, server harness.Client) {
 	}
 }
 
-// runCommand starts the program on the cluster. $SERVER in its arguments stands for the URL of the Redfish service.
+// runCommand starts the program on the cluster. $SERVER in its arguments stands for the URL of the Redfish service, and
+// $TARGET for a kubeconfig of the target cluster of the namespace that follows -n.
 func (s step) runCommand(t *testing.T, c *cluster, server harness.Client) {
 	t.Helper()
 	args := strings.Fields(strings.ReplaceAll(s.Command, "$SERVER", server.URL))
+	if i := slices.Index(args, "$TARGET"); i >= 0 {
+		args[i] = c.serveTarget(t, args[slices.Index(args, "-n")+1])
+	}
 	process := harness.Product(t).Start(t, append([]string{"KUBECONFIG=" + c.kubeconfig}, s.Env...), args...)
 	harness.Eventually(t, func() bool { return strings.Contains(process.Text(), s.Prints) }, "%s does not print %s", s.Command, s.Prints)
 }
@@ -119,6 +125,9 @@ func (s step) read(t *testing.T, client harness.Client, path string) {
 		got.Status = response.Status
 		if s.Contains != nil {
 			got.Contains = pruneTo(s.Contains, body)
+		}
+		if !strings.Contains(response.Text, s.Has) {
+			got.Has = ""
 		}
 		if s.Lacks != "" && strings.Contains(response.Text, s.Lacks) {
 			got.Lacks = "" // shows in the difference

@@ -55,7 +55,7 @@ func requireLostRequestsShow(t *testing.T, release harness.Program) {
 	} {
 		require.False(t, isRefused(ahead.take(t, i+1, next)), next)
 		harness.Eventually(t, func() bool {
-			return !reflect.DeepEqual(comparableState(t, ahead), comparableState(t, behind))
+			return !reflect.DeepEqual(ahead.stateAtRest(t), behind.stateAtRest(t))
 		}, "%s makes no difference", next)
 		require.False(t, isRefused(behind.take(t, i+1, next)), next)
 		requireSameState(t, ahead, behind)
@@ -108,8 +108,8 @@ func requireSameState(t *testing.T, released, candidate *side) {
 	var want, got state
 	deadline := time.Now().Add(*patience)
 	harness.EventuallyWithin(t, *patience+harness.Timeout, func() bool {
-		want = comparableState(t, released)
-		got = comparableState(t, candidate)
+		want = released.stateAtRest(t)
+		got = candidate.stateAtRest(t)
 		return reflect.DeepEqual(want, got) || time.Now().After(deadline)
 	})
 	require.Equal(t, want, got, "the state differs from that of %s", harness.Baseline)

@@ -64,7 +64,6 @@ datavolume: {sources: {networks: [127.0.0.1/32]}}`
 
 // side is one program with its simulator, its image server and a client.
 type side struct {
-	setup   setup
 	redfish harness.Client
 	virt    virtclient.KubevirtV1Interface
 
@@ -90,7 +89,7 @@ func startSide(t *testing.T, program harness.Program, setup setup) *side {
 	fleet, err := sim.ParseFleet(&vm)
 	require.NoError(t, err)
 
-	s := &side{setup: setup, tags: map[int]string{}, guests: map[types.UID]bool{}}
+	s := &side{tags: map[int]string{}, guests: map[types.UID]bool{}}
 	s.holdImports()
 	s.imagesURL = harness.Serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.images.Load().ServeHTTP(w, r) })).URL
 	cluster := simcluster.Start(t, sim.Options{Fleet: fleet, KubeVirt: setup.KubeVirt, Delays: &sim.Delays{}})

@@ -1,17 +1,13 @@
 package comparison
 
 import (
-	"cmp"
-	"encoding/json"
 	"maps"
 	"slices"
 	"testing"
 
-	"github.com/stretchr/testify/require"
 	virtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
@@ -30,8 +26,6 @@ type state struct {
 	// BootedFrom and GuestVolumes are empty unless a guest runs.
 	BootedFrom   string
 	GuestVolumes []string
-	// fallsBackToCD is for [ignoreFallbackToCD], which clears it.
-	fallsBackToCD bool
 }
 
 type bootSettings struct {
@@ -69,7 +63,6 @@ func (s *side) stateAtRest(t *testing.T) state {
 	if o.vmi != nil {
 		s.guests[o.vmi.UID] = true
 		current.BootedFrom = o.vmi.Annotations[guest.KeyBootedFrom]
-		current.fallsBackToCD = hasFallbackToCD(bootOrder(o.vmi.Spec.Domain.Devices), overrideOf(t, o.vmi))
 		for _, volume := range o.vmi.Spec.Volumes {
 			current.GuestVolumes = append(current.GuestVolumes, volume.Name)
 		}
@@ -77,14 +70,6 @@ func (s *side) stateAtRest(t *testing.T) state {
 	}
 	current.Starts = len(s.guests)
 	return current
-}
-
-// overrideOf returns the boot override that the VMI was started with.
-func overrideOf(t *testing.T, vmi *virtv1.VirtualMachineInstance) bootSettings {
-	t.Helper()
-	var override struct{ Enabled, Target string }
-	require.NoError(t, json.Unmarshal([]byte(cmp.Or(vmi.Annotations[record.BootRecordAnnotation], "{}")), &override))
-	return bootSettings{Enabled: override.Enabled, Target: override.Target}
 }
 
 // lastingRunStrategy looks through a hold, which suspends Always only while an installer may power itself off.

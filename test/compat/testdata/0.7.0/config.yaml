@@ -70,6 +70,8 @@ datavolume:
   storage_class: example
   storage_size: 10Gi
   allow_insecure_tls: true
+  insecure_hosts:
+  - example.com
   cert_config_map: example
   vm_update_timeout: 30s
   iso_download_timeout: 30m

@@ -81,7 +81,7 @@ kubevirt-redfish.io_virtualizedcontrolplanes.yaml:
     v1alpha1.spec.architecture: {default: amd64, enum: [amd64, arm64, s390x], type: string}
     v1alpha1.spec.bmc: {default: {}, type: object}
     v1alpha1.spec.bmc.labels: {additionalProperties: {type: string}, default: {redfish-enabled: 'true'}, type: object}
-    v1alpha1.spec.bmc.resetProtection: {default: Warn, enum: ['Off', Warn, Refuse], type: string}
+    v1alpha1.spec.bmc.resetProtection: {enum: ['Off', Warn, Refuse], type: string}
     v1alpha1.spec.bmc.secretNames: {maxItems: 5, type: array, x-kubernetes-list-type: atomic}
     v1alpha1.spec.bmc.secretNames[]: {maxLength: 253, minLength: 1, type: string}
     v1alpha1.spec.bmc.url: {maxLength: 300, pattern: '^https?://[-a-zA-Z0-9.:\[\]]+/?$', type: string}
@@ -307,7 +307,9 @@ kubevirt-redfish.io_virtualizedcontrolplanes.yaml:
     v1alpha1.spec.userData.dataSource: {default: NoCloud, enum: [NoCloud, ConfigDrive], type: string}
     v1alpha1.spec.userData.secretNames: {maxItems: 5, minItems: 1, type: array, x-kubernetes-list-type: atomic}
     v1alpha1.spec.userData.secretNames[]: {maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$', type: string}
-    v1alpha1.status: {type: object}
+    v1alpha1.status: {default: {}, type: object}
+    v1alpha1.status.blockedSince: {format: date-time, type: string}
+    v1alpha1.status.bmcCertificate: {type: string}
     v1alpha1.status.conditions: {type: array, x-kubernetes-list-map-keys: [type], x-kubernetes-list-type: map}
     v1alpha1.status.conditions[]: {required: [lastTransitionTime, message, reason, status, type], type: object}
     v1alpha1.status.conditions[].lastTransitionTime: {format: date-time, type: string}
@@ -354,4 +356,5 @@ kubevirt-redfish.io_virtualizedcontrolplanes.yaml:
     v1alpha1.status.members[].userDataProblem: {type: string}
     v1alpha1.status.members[].vm: {type: string}
     v1alpha1.status.message: {type: string}
-    v1alpha1.status.observedGeneration: {format: int64, type: integer}
+    v1alpha1.status.observedGeneration: {default: -1, format: int64, type: integer}
+    v1alpha1.status.startingSince: {format: date-time, type: string}

@@ -101,6 +101,7 @@ kubevirt-redfish console:
 kubevirt-redfish controller:
 - {name: as, type: string}
 - {name: as-group, type: stringArray}
+- {name: bmc-certificate-file, type: string, default: /app/bmc-certificate/tls.crt}
 - {name: bmc-url, type: string}
 - {name: context, type: string}
 - {name: kubeconfig, type: string}
@@ -204,6 +205,7 @@ kubevirt-redfish maintain:
 - {name: kubeconfig, type: string}
 - {name: name, type: string}
 - {name: on-failure, type: string, default: stop}
+- {name: order, type: string, default: listed}
 - {name: output, shorthand: o, type: string, default: text}
 - {name: rebalance, type: bool}
 - {name: return-timeout, type: duration}
@@ -224,6 +226,7 @@ kubevirt-redfish override:
 kubevirt-redfish power:
 - {name: accept-risk, type: stringSlice}
 - {name: all, type: bool}
+- {name: all-namespaces, shorthand: A, type: bool}
 - {name: as, type: string}
 - {name: as-group, type: stringArray}
 - {name: bmc-url, type: string}
@@ -297,6 +300,7 @@ kubevirt-redfish replace:
 - {name: namespace, shorthand: 'n', type: string}
 - {name: password-file, type: string}
 - {name: server-namespace, type: string}
+- {name: target-kubeconfig, type: string}
 - {name: timeout, type: duration, default: 2h0m0s}
 - {name: token-file, type: string}
 - {name: uploadproxy-ca-file, type: string}
