@@ -54,7 +54,6 @@ type handover struct {
 
 	replica harness.Server
 	gate    *writeGate // of the current replica
-	second  harness.Program
 	// monitors has the paths of the tasks that requests have returned.
 	monitors []string
 
@@ -63,7 +62,7 @@ type handover struct {
 	finishDownload func()
 }
 
-func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, first, second harness.Program) *handover {
+func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, released harness.Program) *handover {
 	t.Helper()
 	if strategy == virtv1.RunStrategyAlways {
 		strategy = virtv1.RunStrategyHalted // becomes Always at the first start
@@ -77,12 +76,12 @@ func startHandover(t *testing.T, strategy virtv1.VirtualMachineRunStrategy, firs
 	require.NoError(t, err)
 	image, finishDownload := harness.HoldDownloads(harness.GuestImage("live").Unshared())
 	h := &handover{
-		T: t, cluster: cluster, second: second,
+		T: t, cluster: cluster,
 		image: harness.Serve(t, image).URL + "/a.iso", finishDownload: finishDownload,
 		vms: virt.KubevirtV1().VirtualMachines("cp1"), vmis: virt.KubevirtV1().VirtualMachineInstances("cp1"),
 	}
 	h.guests.watch(t, h.vmis)
-	h.startReplica(first)
+	h.startReplica(released)
 	return h
 }
 
@@ -92,10 +91,10 @@ func (h *handover) startReplica(program harness.Program) {
 	h.replica = program.Serve(h.T, nil, "--config", harness.File(h.T, rollingUpdateConfig), "--kubeconfig", kubeconfig)
 }
 
-// replaceReplica kills the first replica, unless that has happened, and starts the second.
+// replaceReplica kills the released replica, unless that has happened, and starts a new one.
 func (h *handover) replaceReplica() {
 	h.replica.Kill()
-	h.startReplica(h.second)
+	h.startReplica(harness.Product(h.T))
 }
 
 func (h *handover) request(method, path string, body any) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 // The devices from which a guest boots.
@@ -22,7 +23,7 @@ const (
 // holdOffTime is how long a client has to power on after its installer's power-off.
 const holdOffTime = 45 * time.Second
 
-// handoverCase is work that one replica begins and another finishes.
+// handoverCase is work that a released replica begins and a new one finishes.
 type handoverCase struct {
 	run func(*handover)
 	// guests has the boot device of each VMI that the VM may ever have had. The last one must run.
@@ -118,9 +119,11 @@ var handoverCases = map[string]handoverCase{
 	}},
 }
 
-// checkHandovers runs each case with a first replica that is killed, and a second one that starts after that.
-func checkHandovers(t *testing.T, first, second harness.Program) {
+// An upgrade may end a released replica at any point of its work. The new one starts only after that.
+func TestNewReplicaFinishesWhatTheReleaseHasBegun(t *testing.T) {
+	tier.Full(t, "builds the baseline from the Git history")
 	t.Parallel()
+	_, released := harness.Release(t, harness.Baseline)
 	for name, tc := range handoverCases {
 		for _, strategy := range []virtv1.VirtualMachineRunStrategy{virtv1.RunStrategyAlways, virtv1.RunStrategyManual} {
 			if tc.only != "" && tc.only != strategy {
@@ -128,7 +131,7 @@ func checkHandovers(t *testing.T, first, second harness.Program) {
 			}
 			t.Run(name+"/"+string(strategy), func(t *testing.T) {
 				t.Parallel()
-				h := startHandover(t, strategy, first, second)
+				h := startHandover(t, strategy, released)
 				tc.run(h)
 				h.requireFinished(strategy, tc.guests)
 			})

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"net/http"
-	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -14,7 +13,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/auth"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
-	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
 const (
@@ -22,35 +20,29 @@ const (
 	accountsURI = "/redfish/v1/AccountService/Accounts"
 )
 
-func TestReleasedAndNewReplicasShareLogins(t *testing.T) {
-	tier.Full(t, "builds the baseline from the Git history")
-	t.Parallel()
-	_, program := harness.Release(t, harness.Baseline)
-	u := startRollingUpdate(t, program, "--namespace", "cp1")
-	u.logInEverywhere("admin", "admin-password")
-	u.checkCreatedAccounts()
-	u.checkMember()
-}
-
+// checkCreatedAccounts requires that the new replica accepts what the release has stored, and that the release's writes neither
+// lose an account of the new replica nor leave a changed password valid.
 func (u *rollingUpdate) checkCreatedAccounts() {
 	create := func(replica harness.Client, user, password string) {
 		created := replica.With(admin).Do(u.T, "POST "+accountsURI, map[string]string{"UserName": user, "Password": password, "RoleId": "Operator"})
 		require.Equal(u.T, http.StatusCreated, created.Status, created.Text)
 	}
-	released, current, generated := u.replicas[0], u.replicas[1], auth.GeneratePassword()
-	create(current, "fence", generated)
-	sessions := u.logInEverywhere("fence", generated)
+	generated := auth.GeneratePassword()
+	create(u.current, "fence", generated)
+	session := u.logIn(u.current, "fence", generated)
 
-	create(released, "old", "chosen-password") // rewrites all accounts
-	u.logInEverywhere("old", "chosen-password")
-	u.requireStatus(http.StatusOK, append(sessions, harness.Basic("fence", generated))...)
+	// These rewrite all accounts and all sessions.
+	create(u.released, "old", "chosen-password")
+	u.logIn(u.released, "old", "chosen-password")
+	u.logIn(u.released, "admin", "admin-password")
+	u.requireStatus(u.current, http.StatusOK, session, harness.Basic("fence", generated))
+	u.requireNoLockout("fence", generated)
 
-	create(current, "rotated", generated)
-	sessions = u.logInEverywhere("rotated", generated)
-	u.requireNoLockout("rotated", generated)
-	changed := released.With(admin).Do(u.T, "PATCH "+accountsURI+"/rotated", map[string]string{"Password": "another-password"})
+	changed := u.released.With(admin).Do(u.T, "PATCH "+accountsURI+"/fence", map[string]string{"Password": "another-password"})
 	require.Equal(u.T, http.StatusOK, changed.Status, changed.Text)
-	u.requireStatus(http.StatusUnauthorized, append(sessions, harness.Basic("rotated", generated))...)
+	for _, replica := range []harness.Client{u.released, u.current} {
+		u.requireStatus(replica, http.StatusUnauthorized, session, harness.Basic("fence", generated))
+	}
 }
 
 // checkMember writes a member's entry as controllers up to 0.3.0 have stored it, and then with its digest.
@@ -65,36 +57,32 @@ func (u *rollingUpdate) checkMember() {
 	}
 	_, err = u.kube.CoreV1().Secrets("cp1").Create(u.Context(), secretWith(nil), metav1.CreateOptions{})
 	require.NoError(u.T, err)
-	sessions := u.logInEverywhere("member", password)
+	session := u.logIn(u.released, "member", password)
 
 	sum := sha256.Sum256([]byte(password))
 	_, err = u.kube.CoreV1().Secrets("cp1").Update(u.Context(), secretWith(sum[:]), metav1.UpdateOptions{})
 	require.NoError(u.T, err)
 	u.requireNoLockout("member", password)
-	u.requireStatus(http.StatusOK, sessions...)
-	u.logInEverywhere("member", password)
+	u.requireStatus(u.current, http.StatusOK, session)
+	u.logIn(u.current, "member", password)
 }
 
-// logInEverywhere opens a session on each replica, and requires that both accept it and the password.
-func (u *rollingUpdate) logInEverywhere(user, password string) (sessions []http.Header) {
+// logIn opens a session on a replica, and requires that the new replica accepts it and the password.
+func (u *rollingUpdate) logIn(replica harness.Client, user, password string) (session http.Header) {
 	u.Helper()
-	u.requireStatus(http.StatusOK, harness.Basic(user, password))
-	for _, replica := range u.replicas {
-		opened := replica.Do(u.T, "POST /redfish/v1/SessionService/Sessions", map[string]string{"UserName": user, "Password": password})
-		require.Equal(u.T, http.StatusCreated, opened.Status, opened.Text)
-		sessions = append(sessions, http.Header{"X-Auth-Token": opened.Header["X-Auth-Token"]})
-	}
-	u.requireStatus(http.StatusOK, sessions...)
-	return sessions
+	u.requireStatus(replica, http.StatusOK, harness.Basic(user, password))
+	opened := replica.Do(u.T, "POST /redfish/v1/SessionService/Sessions", map[string]string{"UserName": user, "Password": password})
+	require.Equal(u.T, http.StatusCreated, opened.Status, opened.Text)
+	session = http.Header{"X-Auth-Token": opened.Header["X-Auth-Token"]}
+	u.requireStatus(u.current, http.StatusOK, session, harness.Basic(user, password))
+	return session
 }
 
-// requireStatus waits until both replicas answer each login with the status.
-func (u *rollingUpdate) requireStatus(status int, logins ...http.Header) {
+// requireStatus waits until the replica answers each login with the status.
+func (u *rollingUpdate) requireStatus(replica harness.Client, status int, logins ...http.Header) {
 	u.Helper()
-	for _, replica := range u.replicas {
-		for _, login := range logins {
-			requireEventually(u.T, status, func() any { return replica.With(login).Do(u.T, "GET "+loginSystem, nil).Status }, replica.URL)
-		}
+	for _, login := range logins {
+		requireEventually(u.T, status, func() any { return replica.With(login).Do(u.T, "GET "+loginSystem, nil).Status }, replica.URL)
 	}
 }
 
@@ -103,8 +91,8 @@ func (u *rollingUpdate) requireNoLockout(user, password string) {
 	u.Helper()
 	requireEventually(u.T, http.StatusOK, func() any {
 		for range auth.LockoutThreshold {
-			u.replicas[1].As(user, rand.Text()).Do(u.T, "GET "+loginSystem, nil)
+			u.current.As(user, rand.Text()).Do(u.T, "GET "+loginSystem, nil)
 		}
-		return u.replicas[1].As(user, password).Do(u.T, "GET "+loginSystem, nil).Status
+		return u.current.As(user, password).Do(u.T, "GET "+loginSystem, nil).Status
 	}, "the generated password is locked out")
 }

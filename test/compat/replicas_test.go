@@ -19,9 +19,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/tier"
 )
 
-// During a rolling update, a released replica and a new one take turns with the requests, and both do background work.
-// Either may be killed, and the other then finishes what it has begun.
-func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
+// For the minute of a rolling update, a released replica and a new one take turns with the requests, and both do background
+// work. Nothing is promised about a released replica that runs alone afterwards.
+func TestReleasedReplicaDoesNoHarmDuringAnUpgrade(t *testing.T) {
 	tier.Full(t, "builds the baseline from the Git history")
 	t.Parallel()
 	_, program := harness.Release(t, harness.Baseline)
@@ -34,14 +34,18 @@ func TestReleasedAndNewReplicasRunTogether(t *testing.T) {
 			u.requireNoTraces()
 		})
 	}
-	t.Run("the release is killed", func(t *testing.T) { checkHandovers(t, program, harness.Product(t)) })
-	t.Run("the new replica is killed", func(t *testing.T) { checkHandovers(t, harness.Product(t), program) })
+	t.Run("logins", func(t *testing.T) {
+		u := startRollingUpdate(t, program, "--namespace", "cp1")
+		u.checkCreatedAccounts()
+		u.checkMember()
+	})
 }
 
 // rollingUpdate is a simulated cluster with two replicas, which manage the VM cp1/node-0.
 type rollingUpdate struct {
 	*testing.T
-	replicas [2]harness.Client
+	released, current harness.Client
+
 	turn     int
 	kube     kubernetes.Interface
 	virt     kubevirtclient.Interface
@@ -65,8 +69,8 @@ func startRollingUpdate(t *testing.T, released harness.Program, flags ...string)
 	require.NoError(t, err)
 	u.original = u.vm().Spec.Template
 	args := append([]string{"--config", harness.File(t, rollingUpdateConfig), "--kubeconfig", harness.KubeconfigFile(t, cluster.RESTConfig())}, flags...)
-	u.replicas[0] = released.Serve(t, nil, args...).KeepAlive(t)
-	u.replicas[1] = harness.Product(t).Serve(t, nil, args...).KeepAlive(t)
+	u.released = released.Serve(t, nil, args...).KeepAlive(t)
+	u.current = harness.Product(t).Serve(t, nil, args...).KeepAlive(t)
 	return u
 }
 
@@ -80,7 +84,8 @@ func (u *rollingUpdate) vm() *virtv1.VirtualMachine {
 func (u *rollingUpdate) request(method, path string, body any) {
 	u.Helper()
 	const system = "/redfish/v1/Systems/cp1.node-0"
-	response := u.replicas[u.turn%2].With(admin).Do(u.T, method+" "+system+path, body)
+	replica := [...]harness.Client{u.released, u.current}[u.turn%2]
+	response := replica.With(admin).Do(u.T, method+" "+system+path, body)
 	require.Contains(u.T, []int{http.StatusOK, http.StatusAccepted, http.StatusNoContent}, response.Status, response.Text)
 	u.turn++
 }
