@@ -35,17 +35,17 @@ func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T
 }
 
 // That release names a network as the spec does. Harvester admits one without a namespace if "default" has one of that name.
-func TestUpgradeOnHarvesterRestartsNoMember_0_4_0(t *testing.T) {
-	upgradeOnHarvester(t, "0.4.0")
+func TestUpgradeOnHarvesterRestartsNoMember_Oldest(t *testing.T) {
+	upgradeOnHarvester(t, harness.OldestRelease)
 }
 
-func TestUpgradeOnHarvesterRestartsNoMember_0_6_0(t *testing.T) {
-	upgradeOnHarvester(t, "0.6.0")
+func TestUpgradeOnHarvesterRestartsNoMember_Latest(t *testing.T) {
+	upgradeOnHarvester(t, harness.Baseline)
 }
 
-func upgradeOnHarvester(t *testing.T, commit string) {
+func upgradeOnHarvester(t *testing.T, version string) {
 	e := newEnv(t)
-	source, program := harness.Release(t, commit)
+	source, program := harness.Release(t, version)
 	t.Cleanup(func() { installed.Delete(e.lab) }) // a failure may leave the release installed
 	platform.Named("harvester").Apply(t, e.client, e.namespace)
 	namesake := e.create(`{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {namespace: default, name: machines}}`)

@@ -100,34 +100,19 @@ func (p plane) waitManaged() {
 }
 
 // These are the longest tests. As subtests they would queue behind all others, and leave labs idle at the end.
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_1_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.1.0", "VirtualizedControlPlane")
+// test/compat covers what the releases in between have stored.
+func TestMembersSurviveUpgradeUninstallAndReinstall_Oldest(t *testing.T) {
+	upgradeUninstallAndReinstall(t, harness.OldestRelease, "VirtualizedControlPlane")
 }
 
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_2_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.2.0", "Namespace", "VirtualizedControlPlane")
-}
-
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_3_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.3.0", "Namespace", "VirtualizedControlPlane")
-}
-
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_4_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.4.0", "Namespace", "VirtualizedControlPlane")
-}
-
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_5_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.5.0", "Namespace", "VirtualizedControlPlane")
-}
-
-func TestMembersSurviveUpgradeUninstallAndReinstall_0_6_0(t *testing.T) {
-	upgradeUninstallAndReinstall(t, "0.6.0", "Namespace", "VirtualizedControlPlane")
+func TestMembersSurviveUpgradeUninstallAndReinstall_Latest(t *testing.T) {
+	upgradeUninstallAndReinstall(t, harness.Baseline, "Namespace", "VirtualizedControlPlane")
 }
 
 // upgradeUninstallAndReinstall starts from a release that gives the members' objects owners of these kinds.
-func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string) {
+func upgradeUninstallAndReinstall(t *testing.T, version string, owners ...string) {
 	e := newEnv(t)
-	source, program := harness.Release(t, commit)
+	source, program := harness.Release(t, version)
 	t.Cleanup(func() { installed.Delete(e.lab) }) // a failure may leave the product uninstalled
 	e.controller.Kill()
 	e.install(filepath.Join(source, "manifests/base"))
@@ -149,7 +134,7 @@ func upgradeUninstallAndReinstall(t *testing.T, commit string, owners ...string)
 		return strings.Contains(annotations[markers.Prefix+"disk"], "Installed") && strings.Contains(annotations[markers.Prefix+"member-disk"], string(p.object().UID))
 	})
 	p.waitCondition(v1alpha1.Drainable, "False", "TargetClusterNotConnected")
-	p.patchSpec("{acceptedRules: [etcd-health], bmc: {resetProtection: null}}") // as the upgrade notes say
+	p.patchSpec("{acceptedRules: [etcd-health], bmc: {resetProtection: null}}") // as the release notes of 0.7.0 say
 	require.Empty(t, p.object().Spec.BMC.ResetProtection)
 	e.eventually("the guard allows a drain", func() bool { return e.evict("cp-0", metav1.DryRunAll) == nil })
 	p.waitCondition(v1alpha1.Progressing, "False", "UpToDate")

@@ -9,7 +9,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// importerPod has all that the server of release 0.3.0 sets. Add to it, but remove nothing: old replicas run under the new
+// importerPod has all that the server has set since 0.3.0. Add to it, but remove nothing: old replicas run under the new
 // policy during an upgrade.
 const importerPod = `
 apiVersion: v1

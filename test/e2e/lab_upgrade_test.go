@@ -16,7 +16,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// The release is bound in all namespaces. Its values name only the installer's, but it also serves a control plane in another.
+// 0.2.0 is the oldest release with a chart. It is bound in all namespaces. Its values name only the installer's, but it also
+// serves a control plane in another.
 func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) {
 	yieldShippedRole(t)
 	source, program := harness.Release(t, "0.2.0")
@@ -50,16 +51,10 @@ func TestLabUpgradeFromAReleaseNarrowsTheServerAndKeepsItsClients(t *testing.T) 
 	require.Equal(t, running, r.runningVMIs(t))
 }
 
-// These releases confine the server already, and their server has generated the admin password.
-func TestLabUpgradeFromAConfinedReleaseKeepsItsClients(t *testing.T) {
-	for _, commit := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0"} {
-		t.Run(commit, func(t *testing.T) { upgradeFromConfinedRelease(t, commit) })
-	}
-}
-
-func upgradeFromConfinedRelease(t *testing.T, commit string) {
+// The last release confines the server already, and its server has generated the admin password.
+func TestLabUpgradeFromTheLastReleaseKeepsItsClients(t *testing.T) {
 	yieldShippedRole(t)
-	source, program := harness.Release(t, commit)
+	source, program := harness.Release(t, harness.Baseline)
 	r := newRelease(t)
 	first := r.installRelease(t, source, program)
 	running := r.runningVMIs(t)
@@ -79,7 +74,7 @@ func upgradeFromConfinedRelease(t *testing.T, commit string) {
 // The nodes keep the image that they have under a tag, so with the same tag the old program runs on.
 func TestLabDoctorNoticesAnUpgradeThatLeftTheOldProgram(t *testing.T) {
 	yieldShippedRole(t)
-	source, program := harness.Release(t, "0.5.0")
+	source, program := harness.Release(t, harness.Baseline)
 	r := newRelease(t)
 	r.installRelease(t, source, program)
 
