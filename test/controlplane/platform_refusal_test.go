@@ -34,9 +34,10 @@ func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T
 	east.waitCondition(v1alpha1.Provisioned, "True", "Provisioned")
 }
 
-// That release names a network as the spec does. Harvester admits one without a namespace if "default" has one of that name.
-func TestUpgradeOnHarvesterRestartsNoMember_Oldest(t *testing.T) {
-	upgradeOnHarvester(t, harness.OldestRelease)
+// 0.4.0 names a network as the spec does, which no other upgrade on the lab covers. Harvester admits one without a namespace
+// if "default" has one of that name.
+func TestUpgradeOnHarvesterRestartsNoMember_ShortNetworkName(t *testing.T) {
+	upgradeOnHarvester(t, "0.4.0")
 }
 
 func TestUpgradeOnHarvesterRestartsNoMember_Latest(t *testing.T) {
