@@ -10,7 +10,7 @@
 ## [image] The container image that you have pushed. "make push" prints both values.
 image:
   repository: registry.example.com/kubevirt-redfish
-  tag: "1a2b3c4d"
+  tag: "0.8.0"
 
 ## [pull-secret] If your registry needs a login: a pull Secret in the namespace kubevirt-redfish.
 #   pullSecrets: [registry-login]

@@ -43,8 +43,12 @@ func TestLabGuidesOperateAnInstallation(t *testing.T) {
 	instances := []string{"get", "vmi", "-n", guideNamespace, "-o", "jsonpath={.items[*].metadata.uid}"}
 	running := kubectl(t, instances...)
 	require.Len(t, strings.Fields(running), 1+len(guideMembers))
-	o.setValues(t, o.values(t).Replace(t, "1a2b3c4d", "5e6f7a8b"))
-	o.follow(t, tutorial.Guide{Path: "guides/upgrade.md", Before: map[string]func(){"kubevirt-redfish doctor": func() { o.requireEverySetting(t) }}})
+	o.setValues(t, o.values(t).Replace(t, "0.8.0", "0.9.0"))
+	revision := kubectl(t, "get", "secret", "-n", "kubevirt-redfish", "-l", "owner=helm,status=deployed", "-o", "jsonpath={..labels.version}")
+	o.follow(t, tutorial.Guide{
+		Path: "guides/upgrade.md", Replace: strings.NewReplacer("REVISION", revision),
+		Before: map[string]func(){"kubevirt-redfish doctor": func() { o.requireEverySetting(t) }},
+	})
 	require.Equal(t, running, kubectl(t, instances...), "no VM has restarted")
 }
 
@@ -103,7 +107,7 @@ func (o *operatorDesk) followMigrate(t *testing.T, legacy legacyInstallation) {
 				o.run(t, "kubectl auth can-i "+permission+" -A --as system:serviceaccount:"+legacy.namespace+":"+legacy.account)
 			}
 			image := kubectl(t, "get", "deployment", legacy.deployment, "-n", legacy.namespace, "-o", "jsonpath={..image}")
-			require.Equal(t, "registry.example.com/kubevirt-redfish:1a2b3c4d", image)
+			require.Equal(t, "registry.example.com/kubevirt-redfish:0.8.0", image)
 			o.legacy = nil
 		},
 	}})

@@ -66,7 +66,7 @@ func TestLabGuidesEndInAConnectedAndEjectedCluster(t *testing.T) {
 var labAdaptations = strings.NewReplacer(
 	"~/.ssh/", "",
 	// The lab's pods run no containers. Other tests play the kubelet for the measurement, and test/real runs its writers.
-	" --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d", "",
+	" --latency-image registry.example.com/kubevirt-redfish:0.8.0", "",
 	// serveGuideImages serves the ISOs. test/real covers the upload.
 	"--iso https://", "--iso http://",
 	"--iso ./prod/", "--iso http://images.example.com/",

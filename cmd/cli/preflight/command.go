@@ -66,7 +66,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 			"# Also boot the installer's ISO in a temporary VM",
 			"preflight -f prod.yaml --iso http://images.example.com/agent.iso --rehearse -o json",
 			"# Check the storage for two hosted control planes with three etcd members each",
-			"preflight -n clusters --etcd-storage-class nvme --etcd-members 6 --latency-image registry.example.com/kubevirt-redfish:1a2b3c4d",
+			"preflight -n clusters --etcd-storage-class nvme --etcd-members 6 --latency-image registry.example.com/kubevirt-redfish:0.8.0",
 		),
 		Args: cmdutil.NoArguments,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {

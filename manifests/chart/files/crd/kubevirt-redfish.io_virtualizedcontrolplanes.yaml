@@ -591,8 +591,8 @@ spec:
                   restartAfter:
                     description: |-
                       RestartAfter restarts a member that has failed its guest agent or readiness checks for this long, while all others
-                      are healthy and a connected target cluster reports it as down. It does so once, until the member has been healthy
-                      again. By default, and with 0s, no member is restarted.
+                      are healthy. If the target cluster is connected, it must also report the member as down. The member is restarted
+                      once, until it has been healthy again. By default, and with 0s, no member is restarted.
                     maxLength: 24
                     pattern: ^([0-9]{1,5}(ms|s|m|h))+$
                     type: string
