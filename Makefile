@@ -54,11 +54,11 @@ SUITES = $(GO) build -o bin/suites ./test/suites && exec bin/suites
 
 .PHONY: test-changed
 test-changed: ## run the slow suites that the changes since the commit SINCE need (default: the upstream branch); DRY_RUN=1 only lists them
-	@$(SUITES) -since '$(SINCE)' $(if $(DRY_RUN),-dry-run)
+	@$(SUITES) -since '$(SINCE)' $(if $(filter-out 0,$(DRY_RUN)),-dry-run)
 
 .PHONY: test-full
 test-full: ## run all suites that a release needs; DRY_RUN=1 only lists them
-	@$(SUITES) -full $(if $(DRY_RUN),-dry-run)
+	@$(SUITES) -full $(if $(filter-out 0,$(DRY_RUN)),-dry-run)
 
 ##@ Every day
 

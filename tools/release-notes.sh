@@ -3,6 +3,10 @@
 # It fails if the tag does not name the version of this source, or if that version has no notes.
 set -eu
 cd "$(dirname "$0")/.."
+if [ $# -ne 2 ]; then
+	echo "usage: $0 TAG URL" >&2
+	exit 2
+fi
 tag=$1 url=$2
 number=$(cat internal/version/VERSION)
 page=docs/reference/release-notes.md

@@ -21,6 +21,6 @@ if [ -n "$(git status --porcelain --untracked-files=all)" ]; then
 	exit
 fi
 
-# The release's own tag sorts before those of its candidates.
-tag=$(git tag --points-at HEAD --sort=refname --list "v$number" "v$number-*" | head -n 1)
+# The release's own tag comes first, and then its latest candidate.
+tag=$(git -c versionsort.suffix=- tag --points-at HEAD --sort=-version:refname --list "v$number" "v$number-*" | head -n 1)
 if [ -n "$tag" ]; then echo "${tag#v}"; else echo "$version"; fi

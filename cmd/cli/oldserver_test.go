@@ -11,7 +11,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
-const oldServerRefusal = "no change is sent to this server, because its version is 0.7.0 or earlier"
+const oldServerRefusal = "the server is too old: its version is 0.7.0 or earlier"
 
 func TestNoCommandChangesAnythingThroughAnOldServer(t *testing.T) {
 	t.Parallel()

@@ -27,6 +27,7 @@ func TestTwoBuildsNeverShareAVersion(t *testing.T) {
 		{"true", "-dev"},
 		{"git init && echo 1 >file && git add . && git commit -m first && git tag v0.98.0", commit},
 		{"git tag v" + version + "-rc.1", `-rc\.1`},
+		{"git tag v" + version + "-rc.2", `-rc\.2`},
 		{"git tag v" + version, ""},
 		{"echo 2 >file", dirty},
 		{"echo 3 >file && git add file", dirty},

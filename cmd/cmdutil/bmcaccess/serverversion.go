@@ -20,7 +20,7 @@ import (
 const oldestServer = "0.8.0"
 
 // ErrOldServer means that the server is older than the commands need for a change or a console.
-var ErrOldServer = errors.New("no change is sent to this server")
+var ErrOldServer = errors.New("the server is too old")
 
 // CheckServerVersion returns [ErrOldServer] unless the server says that it is recent enough.
 func (e *Evidence) CheckServerVersion() error {
@@ -28,7 +28,7 @@ func (e *Evidence) CheckServerVersion() error {
 	if server, err := utilversion.ParseGeneric(reported); err == nil && server.AtLeast(utilversion.MustParseGeneric(oldestServer)) {
 		return nil
 	}
-	return fmt.Errorf("%w, because its version is %s, and this command (%s) needs %s or later; upgrade the server",
+	return fmt.Errorf("%w: its version is %s, and this command (%s) needs %s or later; upgrade it, or use the command line of its version",
 		ErrOldServer, cmp.Or(text.Excerpt(reported), "0.7.0 or earlier"), version.Current().Version, oldestServer)
 }
 
