@@ -6,7 +6,6 @@ import (
 	"net/http"
 
 	"github.com/gorilla/websocket"
-
 )
 
 // serveConsole upgrades a request to a console's WebSocket (DSP0266, section "WebSocket inbound access"). The request
