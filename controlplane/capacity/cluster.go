@@ -111,5 +111,5 @@ func (c *Cluster) Free(node string, p *Pod) Amounts {
 
 // HasCordonedNode also counts the taints with which drains mark a node.
 func (c *Cluster) HasCordonedNode() bool {
-	return slices.ContainsFunc(c.nodes, func(n *node) bool { return quorum.IsClosed(n.Node) })
+	return slices.ContainsFunc(c.nodes, func(n *node) bool { return quorum.IsDraining(n.Node) })
 }

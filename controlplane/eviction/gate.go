@@ -115,7 +115,7 @@ func (g Gate) decide(ctx context.Context, r client.Reader, plane client.ObjectKe
 	}
 	drains := quorum.Drains{Nodes: objects.Nodes}
 	drains.Nodes[d.Member.Node] = &node
-	d.Cordoned = drains.Nodes.Cordoned(d.Member.Node)
+	d.Cordoned = drains.Nodes.Draining(d.Member.Node)
 	if d.Cordoned {
 		drains.Groups, err = g.othersOnCordonedNodes(ctx, plane, drains.Nodes)
 		if err != nil {

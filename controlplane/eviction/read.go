@@ -51,7 +51,7 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 	var keys []client.ObjectKey
 	seen := map[client.ObjectKey]bool{own: true}
 	for i := range vmis.Items {
-		if !hosts.Cordoned(vmis.Items[i].Status.NodeName) {
+		if !hosts.Draining(vmis.Items[i].Status.NodeName) {
 			continue
 		}
 		key, err := hosting.PlaneOf(ctx, g.Client, &vmis.Items[i])
@@ -74,7 +74,7 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 // skipUncordoned leaves out the VMIs that KubeVirt has labelled with an uncordoned node, because a list copies each
 // item. A VMI without the label is listed.
 func skipUncordoned(hosts quorum.Nodes) client.ListOption {
-	uncordoned := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Cordoned)
+	uncordoned := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Draining)
 	elsewhere, err := labels.NewRequirement(kubevirtv1.NodeNameLabel, selection.NotIn, uncordoned)
 	if err != nil { // all nodes are cordoned, or a name is too long for a label
 		return client.MatchingLabelsSelector{Selector: labels.Everything()}

@@ -163,7 +163,7 @@ func (g *guard) isDraining(ctx context.Context, host string) bool {
 		node = g.cachedNode(ctx, host)
 	}
 	hosts := quorum.Nodes{host: node}
-	return hosts.Cordoned(host) && hosts.Ready(host)
+	return hosts.Draining(host) && hosts.Ready(host)
 }
 
 // confirm repeats a decision on live objects, and carries it out if only the PDB is in the way.

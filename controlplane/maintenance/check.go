@@ -149,7 +149,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
 		case quorum.IsEvacuating(c.Nodes[name]):
 			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
-		case c.Nodes.Cordoned(name):
+		case c.Nodes.Draining(name):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}
 	}

@@ -99,7 +99,7 @@ func (s *state) ownsCordon(host string) bool {
 
 // removeCordon first waits for any other operator that has started work on the node and relies on the cordon.
 func (s *state) removeCordon(host string) decision {
-	if holder := s.otherOperator(host); holder != "" && s.Nodes.Cordoned(host) {
+	if holder := s.otherOperator(host); holder != "" && quorum.IsUnschedulable(s.Nodes[host]) {
 		return decision{reason: host + " stays cordoned while " + holder + " is working on it"}
 	}
 	return decision{verb: uncordon, node: host, reason: host + " is uncordoned"}
@@ -136,7 +136,7 @@ func (s *state) cleanUp() decision {
 	for _, h := range s.Status.Hosts {
 		switch {
 		case !s.ownsCordon(h.Name):
-		case h.Step == v1alpha1.HostFailed && s.Nodes.Cordoned(h.Name):
+		case h.Step == v1alpha1.HostFailed && quorum.IsUnschedulable(s.Nodes[h.Name]):
 			return decision{reason: s.Status.Message}
 		default:
 			return s.removeCordon(h.Name)

@@ -31,7 +31,7 @@ func (r *memberMover) evictLeaving(ctx context.Context, drains quorum.Drains) (e
 }
 
 func isDueToLeave(drains quorum.Drains, g *quorum.Group, m *quorum.Member) bool {
-	if !m.MayVote() || m.Pod == nil || !drains.Nodes.Cordoned(m.Node) {
+	if !m.MayVote() || m.Pod == nil || !drains.Nodes.Draining(m.Node) {
 		return false
 	}
 	// A running drain has listed the node's pods before a latecomer started. The guard holds that drain up meanwhile.

@@ -186,7 +186,7 @@ func (s hostState) returnHost() decision {
 	}
 	for _, member := range s.host.Members {
 		if awaited := s.describeAwaited(member); awaited != "" {
-			if s.Nodes.Cordoned(name) {
+			if s.Nodes.Draining(name) {
 				return s.withTimeout(timeout, decision{reason: name + " is still cordoned externally, and " + awaited + "; uncordon the node"})
 			}
 			return s.withTimeout(timeout, decision{reason: name + " is back in service, but " + awaited})

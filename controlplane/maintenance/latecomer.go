@@ -71,7 +71,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 // readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
 	hosts, err := hosting.Nodes(ctx, r.Client)
-	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsClosed) {
+	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsDraining) {
 		return quorum.Drains{}, err
 	}
 	var pods corev1.PodList

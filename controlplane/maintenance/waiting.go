@@ -74,7 +74,7 @@ func (w Wait) String() string {
 func Waits(g *quorum.Group, hosts quorum.Nodes, requests []Request) []Wait {
 	var drains, maintenances []Wait
 	for _, m := range g.Members {
-		if hosts.Cordoned(m.Node) {
+		if hosts.Draining(m.Node) {
 			if p := g.CheckNode(m.Node); p.Exists() {
 				drains = append(drains, Wait{Member: m, Problem: p})
 				continue

@@ -24,13 +24,13 @@ func (nodes Nodes) Awaited(g *Group, m *Member) bool { return len(nodes.AwaitedN
 
 // AwaitedNodes returns the sorted names of those nodes.
 func (nodes Nodes) AwaitedNodes(g *Group, m *Member) []string {
-	return nodes.vacantNodes(g, m, func(name string) bool { return IsClosed(nodes[name]) && !nodes.hasFailed(name, g.observedAt) })
+	return nodes.vacantNodes(g, m, func(name string) bool { return IsDraining(nodes[name]) && !nodes.hasFailed(name, g.observedAt) })
 }
 
 // UnderMaintenance reports whether a node for VMs is closed and has not failed.
 func (nodes Nodes) UnderMaintenance(now time.Time) bool {
 	for name, node := range nodes {
-		if IsClosed(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !nodes.hasFailed(name, now) {
+		if IsDraining(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !nodes.hasFailed(name, now) {
 			return true
 		}
 	}
@@ -41,7 +41,7 @@ func (nodes Nodes) UnderMaintenance(now time.Time) bool {
 // whatever else is cordoned.
 func (nodes Nodes) Drained(g *Group, m *Member) bool {
 	if m.Phase == v1alpha1.MemberStopping {
-		return m.isInTransit() && nodes.Cordoned(m.Node) && !nodes.OutOfService(m.Node)
+		return m.isInTransit() && nodes.Draining(m.Node) && !nodes.OutOfService(m.Node)
 	}
 	return len(nodes.failedNodes(g, m)) == 0 && nodes.Awaited(g, m)
 }
@@ -59,7 +59,7 @@ func (nodes Nodes) hasFailed(name string, now time.Time) bool {
 	if nodes.Ready(name) {
 		return false
 	}
-	return !IsClosed(nodes[name]) || !now.Before(rebootDeadline(nodes[name]))
+	return !IsDraining(nodes[name]) || !now.Before(rebootDeadline(nodes[name]))
 }
 
 // rebootDeadline returns when a node that is not ready has been so for too long.

@@ -25,7 +25,7 @@ type Drains struct {
 // close a cycle.
 func (d Drains) Check(g *Group, m *Member) problem.Problem {
 	// Outside a drain, only the member's own control plane matters.
-	if !d.Nodes.Cordoned(m.Node) {
+	if !d.Nodes.Draining(m.Node) {
 		return g.evictionBlocker(m).explain(d.Now)
 	}
 	if !m.MayVote() {
@@ -101,7 +101,7 @@ type Deadlock []string
 
 // Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails on a cordoned node can.
 func (d Drains) Deadlock() Deadlock {
-	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !IsClosed(d.Nodes[host]) })
+	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !IsDraining(d.Nodes[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, b := range d.waitsOf(host) {

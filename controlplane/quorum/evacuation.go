@@ -83,7 +83,7 @@ func (g *Group) hasMigrationTarget(m *Member, drained []string) bool {
 	}
 	for name, node := range g.nodes {
 		isLeft := name == m.Node || slices.Contains(drained, name)
-		isInService := g.nodes.Ready(name) && !g.nodes.Cordoned(name)
+		isInService := g.nodes.Ready(name) && !g.nodes.Draining(name)
 		if !isLeft && isInService && canSchedule(node, &target) && !g.repels(&target, node) {
 			return true
 		}

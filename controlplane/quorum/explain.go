@@ -133,7 +133,7 @@ func (g *Group) guestRemedy(m *Member) string {
 // restartCommand prefers the rollout, which checks quorum once more, unless that would wait.
 func (g *Group) restartCommand(m *Member) string {
 	hasRollout := g.Managed && !g.OutOfScope
-	rolloutWaits := g.isRolloutBusy || m.isCordoned || g.restartBlocker(m) != nil
+	rolloutWaits := g.isRolloutBusy || m.isNodeDraining || g.restartBlocker(m) != nil
 	if hasRollout && !rolloutWaits {
 		return "`kubevirt-redfish rolling-restart " + g.Name + " --member " + m.Name + " -n " + g.Namespace + "`"
 	}

@@ -73,8 +73,8 @@ type Member struct {
 	inTransit bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
-	// isCordoned is true if its node is.
-	isCordoned bool
+	// isNodeDraining is [IsDraining] for its node.
+	isNodeDraining bool
 	// machineConfig is what OpenShift's machine-config operator does with its Node in the target cluster.
 	machineConfig MachineConfigState
 	// hasUnschedulablePod is true if no node fits one of its launcher pods. For a running member, that is a migration's target.

@@ -21,8 +21,9 @@ func isDrainTaint(t corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule && slices.Contains(drainTaintKeys, t.Key)
 }
 
-// IsClosed reports whether a cordon, a NodeMaintenance or an evacuation keeps pods off the node, which may be nil.
-func IsClosed(node *corev1.Node) bool {
+// IsDraining reports whether the node, which may be nil, is cordoned or has a drain taint. That lasts through the work
+// on the empty node, until somebody puts it back in service.
+func IsDraining(node *corev1.Node) bool {
 	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
 }
 

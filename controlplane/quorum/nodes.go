@@ -32,15 +32,13 @@ func (nodes Nodes) FreeMembers(host string) string {
 	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
 }
 
-// Cordoned reports whether the node exists and is unschedulable. KubeVirt's drain taint counts as a cordon.
-func (nodes Nodes) Cordoned(name string) bool {
-	return IsUnschedulable(nodes[name]) || IsEvacuating(nodes[name])
-}
+// Draining is [IsDraining] for the named node.
+func (nodes Nodes) Draining(name string) bool { return IsDraining(nodes[name]) }
 
 // Spare reports whether labels and taints let m run on a node that has no member of g.
 func (nodes Nodes) Spare(g *Group, m *Member) bool {
 	for name, node := range nodes {
-		isInService := nodes.Ready(name) && !nodes.Cordoned(name)
+		isInService := nodes.Ready(name) && !nodes.Draining(name)
 		if isInService && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
 			return true
 		}

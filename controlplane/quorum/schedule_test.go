@@ -114,7 +114,7 @@ func (s *schedule) administer() {
 			s.setCordon(host, false)
 		}
 	}
-	for len(s.queued) > 0 && len(s.draining) < s.concurrency && !s.Hosts.Cordoned(s.queued[0]) && s.IntN(4) > 0 {
+	for len(s.queued) > 0 && len(s.draining) < s.concurrency && !s.Hosts.Draining(s.queued[0]) && s.IntN(4) > 0 {
 		s.setCordon(s.queued[0], true)
 		s.queued = s.queued[1:]
 	}
@@ -140,7 +140,7 @@ func (s *schedule) evict(guard guardLogic) {
 	var steps []func()
 	for _, p := range s.Planes {
 		for _, m := range p.Machines {
-			if m.Power != model.Running || !s.Hosts.Cordoned(m.Host) || s.IntN(3) == 0 {
+			if m.Power != model.Running || !s.Hosts.Draining(m.Host) || s.IntN(3) == 0 {
 				continue
 			}
 			steps = append(steps, func() {

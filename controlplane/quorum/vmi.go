@@ -27,7 +27,7 @@ func (o *Objects) observeMember(m *Member) {
 	}
 	m.VMIUID = m.VMI.UID
 	m.Node = m.VMI.Status.NodeName
-	m.isCordoned = o.Nodes.Cordoned(m.Node)
+	m.isNodeDraining = o.Nodes.Draining(m.Node)
 	launchers := o.findLaunchers(m)
 	migration := m.VMI.Status.MigrationState
 	hasActiveMigration := migration != nil && !migration.Completed && !migration.Failed

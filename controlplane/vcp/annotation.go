@@ -119,9 +119,9 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 	switch {
 	case replacement.IsReplacing(m.Name):
 		return "The member is being replaced."
-	case quorum.IsClosed(node) && node.Annotations[markers.CordonedBy] != "":
+	case quorum.IsDraining(node) && node.Annotations[markers.CordonedBy] != "":
 		return "Node " + m.Node + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
-	case quorum.IsClosed(node):
+	case quorum.IsDraining(node):
 		return "Node " + m.Node + " is cordoned."
 	case s.Nodes.Drained(s.group, m):
 		return "The member waits for a node that is cordoned."

@@ -29,7 +29,7 @@ func (s *scope) failedMove(m *quorum.Member) string {
 	if m.VM == nil || m.Pod == nil {
 		return ""
 	}
-	mustLeave := m.MayVote() && s.Nodes.Cordoned(m.Node) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Nodes[m.Node], m.Pod))
+	mustLeave := m.MayVote() && s.Nodes.Draining(m.Node) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Nodes[m.Node], m.Pod))
 	if !mustLeave && !s.Nodes.Awaited(s.group, m) {
 		return ""
 	}

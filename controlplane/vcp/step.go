@@ -49,11 +49,11 @@ func (s *scope) newCandidate(m *quorum.Member) candidate {
 
 // checkRollout returns why the rollout should not restart the member, although quorum may allow that.
 func (s *scope) checkRollout(m *quorum.Member) problem.Problem {
-	if s.Nodes.Cordoned(m.Node) {
+	if s.Nodes.Draining(m.Node) {
 		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "drain "+m.Node+", which restarts the member")
 	}
 	// Drains go first: the restart of a healthy member could make two of them wait for each other.
-	drained := s.group.First(func(other *quorum.Member) bool { return s.Nodes.Cordoned(other.Node) })
+	drained := s.group.First(func(other *quorum.Member) bool { return s.Nodes.Draining(other.Node) })
 	if drained != nil && m.Healthy() {
 		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "finish the maintenance of "+drained.Node)
 	}

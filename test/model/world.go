@@ -215,7 +215,7 @@ func (w *World) freeHost(p *Plane) string {
 	first := w.IntN(len(w.Names))
 	for i := range w.Names {
 		host := w.Names[(first+i)%len(w.Names)]
-		if host != w.lost && !w.Hosts.Cordoned(host) && !slices.ContainsFunc(p.Machines[:], func(m Machine) bool { return m.Host == host }) {
+		if host != w.lost && !w.Hosts.Draining(host) && !slices.ContainsFunc(p.Machines[:], func(m Machine) bool { return m.Host == host }) {
 			return host
 		}
 	}
@@ -243,7 +243,7 @@ func (w *World) isVoting(m *Machine) bool { return m.Power == Running && !m.lost
 func (w *World) drainExternally() {
 	host := w.Names[w.IntN(len(w.Names))]
 	switch {
-	case w.Drained == "" && w.Chance(15) && !w.Hosts.Cordoned(host):
+	case w.Drained == "" && w.Chance(15) && !w.Hosts.Draining(host):
 		w.Drained = host
 		w.Edit(host, func(n *corev1.Node) { n.Spec.Unschedulable = true })
 	case w.Drained == "":

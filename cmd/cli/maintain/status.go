@@ -325,7 +325,7 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.Problem) Node {
 	n := Node{Name: name, Ready: cluster.Nodes.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
 	n.SafeToDrain = len(n.Blockers) == 0
-	if n.Cordoned = cluster.Nodes.Cordoned(name); n.Cordoned {
+	if n.Cordoned = cluster.Nodes.Draining(name); n.Cordoned {
 		n.CordonedBy = cluster.Nodes[name].Annotations[markers.CordonedBy]
 	}
 	for _, g := range cluster.Groups {
