@@ -62,7 +62,15 @@ const (
 	leftEtcdAnnotation       = "kubevirt-redfish.io/left-etcd"
 	bootAnnotation           = "kubevirt-redfish.io/boot"
 	etcdHealthRule           = "etcd-health"
+	deletionStartedCause     = "PodDeletionStarted"
 )
+
+// drainTaints are those that count as a drain, with the effect NoSchedule. otherTaint does not.
+var drainTaints = []string{
+	"karpenter.sh/disrupted", "karpenter.sh/disruption", "ToBeDeletedByClusterAutoscaler", "medik8s.io/drain", "kubevirt.io/drain",
+}
+
+const otherTaint = "example.com/dedicated"
 
 // noAttachAnnotation on a claim has the lab keep its pods from starting.
 const noAttachAnnotation = "lab.kubevirt-redfish.io/no-attach"

@@ -204,7 +204,7 @@ func (a *administrator) grantAll([]string) {
 		a.controller.rules = nil
 		a.controller.unsteadyFor(maxBackoff)
 		a.wait(nil) // a reconcile that began without the permission may still write its status
-		a.history.note(func(o *observer) { o.withdrawn = false })
+		a.history.note(func(o *observer) { o.withdrawn, o.granted = false, o.now })
 	}
 }
 

@@ -27,6 +27,10 @@ func (a *administrator) drainEveryNode() *violation {
 	}
 	for _, plane := range planeNames {
 		a.finishBoot(plane)
+		a.removeSlowWebhook([]string{plane})
+		if s := a.specs[plane]; s != nil && s.stabilization != stabilization {
+			a.setStabilization([]string{plane, stabilization})
+		}
 		a.correctDisks([]string{plane})
 		a.startEtcd([]string{plane})
 		// Unmanaged VMs have a start timeout of ten minutes, so no refusal would name this fault in time.
@@ -37,8 +41,12 @@ func (a *administrator) drainEveryNode() *violation {
 	harness.Eventually(a, a.guardAnswers, "the guard answers")
 	harness.Eventually(a, func() bool { return len(a.list(kindMaintenance, "")) == 0 }, "the maintenances have ended")
 	a.uncordonAll(nil)
-	for _, node := range nodeNames {
-		if v := a.drainWithRemedies(node); v != nil {
+	for i, node := range nodeNames {
+		mark := cordon
+		if a.endsWithTaints {
+			mark = drainTaints[i]
+		}
+		if v := a.drainWithRemedies(node, mark); v != nil {
 			return v
 		}
 	}
@@ -47,10 +55,11 @@ func (a *administrator) drainEveryNode() *violation {
 }
 
 // drainWithRemedies does what kubectl drain does, but retries sooner.
-func (a *administrator) drainWithRemedies(node string) *violation {
-	a.logf("draining %s", node)
-	a.patch(ref{kindNode, "", node}, "spec: {unschedulable: true}")
-	defer a.patch(ref{kindNode, "", node}, "{spec: {unschedulable: null}, metadata: {annotations: {%s: null}}}", overrideAnnotation)
+func (a *administrator) drainWithRemedies(node, mark string) *violation {
+	a.logf("draining %s (%s)", node, mark)
+	a.closeNode(node, mark)
+	defer a.patch(ref{kindNode, "", node}, "metadata: {annotations: {%s: null}}", overrideAnnotation)
+	defer a.reopenNode(node)
 	attempts := map[string]*attempt{}
 	for began := time.Now(); ; time.Sleep(200 * time.Millisecond) {
 		for _, plane := range planeNames {
@@ -85,7 +94,7 @@ func (a *administrator) evictAll(node string) (left int, refusals []refusal) {
 	for _, plane := range planeNames {
 		for _, pod := range a.launchersOn(node, plane) {
 			left++
-			if err := a.evict(pod.ref); err != nil && !apierrors.IsNotFound(err) {
+			if err := a.evict(pod.ref); err != nil && !apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, deletionStartedCause) {
 				message := durations.ReplaceAllString(err.Error(), "")
 				if vcp := a.get(memberRef(kindVCP, plane)); vcp != nil && strings.Contains(message, "disruption budget") { // a PDB names no cause
 					message += " " + field[string](condition(vcp, "Drainable"), "message")

@@ -32,11 +32,27 @@ type request struct {
 	plane, name string
 	// began is a revision that was written before the request. So was known, but early enough for caches to show it.
 	began, known revision
-	// ended is true once there is a response, and effective if that was a success.
+	removal      removal
+	// ended is true once there is a response, and effective if that was a success or announced one.
 	ended, effective bool
+	// startsDeletion is true for an eviction that got 429 because the controller deletes the pod instead.
+	startsDeletion bool
 	// unguarded is true if the API server may have given up on the guard.
 	unguarded bool
+	// isLate is true for an eviction that was carried out after the guard may have stopped counting it.
+	isLate bool
+	// The observer sets these. landed is when it took a member down. racesOthers is true if it is late, and no PDB stood behind it.
+	landed      revision
+	racesOthers bool
 }
+
+// removal is how a request asks for a pod to go. It is empty for the product's own deletions, and for other objects.
+type removal string
+
+const (
+	byEviction removal = "evict"
+	byDeletion removal = "delete"
+)
 
 // cacheLag is how long the product may be unaware of a fault. It counts from when the test's own watch delivered the
 // fault, so it grows with the load. It does not apply to the product's own disruptions.
@@ -170,17 +186,33 @@ func (h *history) now() revision {
 // webhookTimeout is when the API server stops waiting for the guard and allows the eviction.
 const webhookTimeout = 10 * time.Second
 
+// evictionTime is how long an allowed eviction holds back those of other members. After that, only the PDB does.
+const evictionTime = 3 * time.Second
+
+// outcome is what the response says about a request.
+type outcome int
+
+const (
+	failed outcome = iota
+	succeeded
+	deletionStarted
+)
+
 // beginRequest returns the function that records the outcome.
-func (h *history) beginRequest(namespace, name string) func(effective bool) {
+func (h *history) beginRequest(namespace, name string, how removal) func(outcome) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	i, now := len(h.requests), time.Now()
-	h.requests = append(h.requests, request{plane: h.planes[namespace], name: name, began: h.reachedAt(now), known: h.reachedAt(now.Add(-cacheLag))})
-	return func(effective bool) {
+	h.requests = append(h.requests, request{
+		plane: h.planes[namespace], name: name, removal: how, began: h.reachedAt(now), known: h.reachedAt(now.Add(-cacheLag)),
+	})
+	return func(result outcome) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		h.requests[i].ended, h.requests[i].effective = true, effective
-		h.requests[i].unguarded = time.Since(now) >= webhookTimeout
+		r := &h.requests[i]
+		r.ended, r.effective, r.startsDeletion = true, result != failed, result == deletionStarted
+		r.unguarded = !r.startsDeletion && time.Since(now) >= webhookTimeout
+		r.isLate = how == byEviction && result == succeeded && time.Since(now) >= evictionTime
 	}
 }
 

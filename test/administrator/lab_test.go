@@ -65,8 +65,12 @@ type administrator struct {
 	// images holds the URLs of the sources of root disks.
 	images    map[string]string
 	lostNodes []string
-	// drains and boots run in the background.
-	drains []*harness.Process
+	// endsWithTaints is true if the last drains set no cordon.
+	endsWithTaints bool
+	// slowWebhooks holds the function that removes it, by control plane.
+	slowWebhooks map[string]func()
+	// drains holds the function that ends each. They and boots run in the background.
+	drains []func()
 	boots  map[string]*harness.Process
 }
 
@@ -75,7 +79,7 @@ func newAdministrator(t *testing.T, l *lab) *administrator {
 		T: t, lab: l, began: time.Now(),
 		namespaces: map[string]string{}, specs: map[string]*spec{},
 		saved: map[ref]*manifest{}, removedLabels: map[string][]removedLabel{}, boots: map[string]*harness.Process{},
-		snapshots: map[string]memberSnapshot{}, migrations: map[string]migration{},
+		snapshots: map[string]memberSnapshot{}, migrations: map[string]migration{}, slowWebhooks: map[string]func(){},
 	}
 	for _, plane := range planeNames {
 		namespace := a.manifest("{apiVersion: v1, kind: Namespace, metadata: {generateName: %s-}}", plane)

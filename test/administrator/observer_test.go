@@ -24,6 +24,8 @@ const (
 	ruleReset       rule = "a standard reset ended quorum behind a member that had failed or was evicted"
 	ruleFencing     rule = "a standard reset was refused without cause"
 	ruleNeighbour   rule = "a drain that could not finish evicted a member of another control plane"
+	ruleBypass      rule = "the guard took a member past the PDB although its node was not being drained"
+	ruleScaleUp     rule = "an unfinished scale-up held a drain that the other members could afford"
 	ruleDrain       rule = "a drain neither finished nor named a remedy that works"
 	ruleReport      rule = "a control plane with verified etcd reported QuorumLost while it had quorum"
 	rulePromise     rule = "a command promised an eviction that was refused"
@@ -60,11 +62,18 @@ type observer struct {
 	forfeited map[types.UID]bool
 	// policies is by the UID of a vcp.
 	policies map[types.UID]deletionPolicy
-	// withdrawn is true while the controller lacks a permission.
+	// withdrawn is true while the controller lacks a permission, and granted is when it last got one back.
 	withdrawn bool
-	// cordoned is since when each node has been.
-	cordoned  map[string]revision
+	granted   revision
+	nodes     map[string]*node
 	violation *violation
+}
+
+type node struct {
+	// draining is since when it has been drained, and drainingReady since when it has also been ready.
+	draining, drainingReady revision
+	// drainedUntil is when its last drain ended, or never during one.
+	drainedUntil revision
 }
 
 type plane struct {
@@ -113,6 +122,8 @@ type member struct {
 	up revision
 	// started is when its last guest began to run, and absent is since when it has had no running guest.
 	started, absent revision
+	// node is the one that its last guest ran on.
+	node string
 	// standing is what it means for a reset.
 	standing standing
 	// damaged is since when a disk of its installation has been missing or terminating.
@@ -129,7 +140,7 @@ func newObserver(requests []request, deleted map[types.UID]bool) *observer {
 	o := &observer{
 		requests: requests, deleted: maps.Clone(deleted), objects: objects{}, planes: map[string]*plane{}, guarded: never,
 		overridden: map[[2]string]revision{}, stopping: map[types.UID]bool{}, forfeited: map[types.UID]bool{},
-		inTurn: map[[2]string]revision{}, policies: map[types.UID]deletionPolicy{}, cordoned: map[string]revision{},
+		inTurn: map[[2]string]revision{}, policies: map[types.UID]deletionPolicy{}, nodes: map[string]*node{},
 	}
 	for _, name := range planeNames {
 		p := &plane{name: name, declared: never, quorate: never, reportsLoss: never, unverified: never}
@@ -165,7 +176,7 @@ func (o *observer) apply(s *snapshot) {
 	switch s.kind {
 	case kindNode:
 		o.trackOverrides(s)
-		o.cordoned[s.name] = o.since(cmp.Or(o.cordoned[s.name], never), s.cordoned)
+		o.trackDrain(s)
 	case kindPod:
 		o.stopping[s.owner] = o.stopping[s.owner] || isLauncher(s) && (s.terminating || s.gone)
 	case kindVCP:

@@ -45,15 +45,17 @@ var guestAnnotations = fmt.Sprintf("{%s: os, %s: 0s, %s: 0s, %s: 0s}",
 
 const (
 	stabilization = "100ms"
-	idleSetUp     = 5 * time.Second
-	maxReplicas   = 5
+	// slowStabilization outlasts a run, so that healthy members are stabilizing again.
+	slowStabilization = "1h"
+	idleSetUp         = 5 * time.Second
+	maxReplicas       = 5
 )
 
 // spec holds the parts of a VirtualizedControlPlane that vary.
 type spec struct {
 	start, preferred, spare, protected, allowDowntime, restarts bool
 	replicas                                                    int
-	memory, disk, network, deletionPolicy                       string
+	memory, disk, network, deletionPolicy, stabilization        string
 	// acceptsRule is true if drains need no evidence about etcd.
 	acceptsRule bool
 	// image is a key of the administrator's images, or "blank". size is that of the root disk.
@@ -70,12 +72,13 @@ type spec struct {
 //	restarts         hung members are restarted
 //	connected        each vcp has a target cluster, instead of accepting the rule etcd-health
 //	standby          the controller has a second replica
+//	taints           the last drain of each node has a taint instead of a cordon
 //	one, five        east has that many members instead of three
 //	unmanaged=1,3,3  west consists of plain VMs without labels, which prefer these nodes
 func (a *administrator) setUp(options []string) {
 	a.logf("setup %s", strings.Join(options, " "))
 	has := func(option string) bool { return slices.Contains(options, option) }
-	a.controller.standby = has("standby")
+	a.controller.standby, a.endsWithTaints = has("standby"), has("taints")
 	a.stopController(nil) // the last run has left its Lease
 	a.startController(nil)
 	a.startBMC()
@@ -85,7 +88,7 @@ func (a *administrator) setUp(options []string) {
 		a.specs[plane] = &spec{
 			start: has("start"), preferred: has("preferred"), spare: has("spare"), protected: has("protected"),
 			replicas: 3, memory: "2Gi", disk: "etcd", network: "machines", deletionPolicy: "Retain", restarts: has("restarts"), image: "blank", size: usualSize,
-			acceptsRule: !has("connected"),
+			acceptsRule: !has("connected"), stabilization: stabilization,
 		}
 		if has("image") {
 			a.specs[plane].image = "first"
@@ -173,7 +176,7 @@ func (a *administrator) applyVCP(args []string) {
 	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3, acceptedRules: %s,
 	  health: {stabilization: %s, restartAfter: %s, startTimeout: 10s, target: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
-		s.disk, s.network, antiAffinity, tolerations, s.size, source, acceptedRules, stabilization, restartAfter, target, a.bmc, guestAnnotations)
+		s.disk, s.network, antiAffinity, tolerations, s.size, source, acceptedRules, s.stabilization, restartAfter, target, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}
@@ -219,6 +222,18 @@ func (a *administrator) acceptRule(args []string) {
 
 func (a *administrator) scaleUp(args []string) {
 	a.specs[args[0]].replicas = maxReplicas
+	a.applyVCP(args)
+}
+
+// addBlankMembers scales up with members that stay off until somebody installs them.
+func (a *administrator) addBlankMembers(args []string) {
+	a.specs[args[0]].start = false
+	a.scaleUp(args)
+	a.briefly(func() bool { return len(a.history.all(kindVM, args[0])) >= maxReplicas })
+}
+
+func (a *administrator) setStabilization(args []string) {
+	a.specs[args[0]].stabilization = args[1]
 	a.applyVCP(args)
 }
 

@@ -1,8 +1,11 @@
 package administrator
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
@@ -34,17 +37,67 @@ func (a *administrator) holdToPromise(command func() (output string, pods []*sna
 // evictOneOf begins a drain of the pods' node, and ends it after the first eviction.
 func (a *administrator) evictOneOf(pods []*snapshot) (err error) {
 	node := ref{kindNode, "", pods[0].node}
-	if !field[bool](a.get(node).Object, "spec.unschedulable") {
+	if !isDraining(a.get(node)) {
 		a.patch(node, "spec: {unschedulable: true}")
 		defer a.patch(node, "spec: {unschedulable: null}")
 	}
 	for _, pod := range pods {
-		if err = a.evict(pod.ref); err == nil || apierrors.IsNotFound(err) {
+		if err = a.evict(pod.ref); apierrors.HasStatusCause(err, deletionStartedCause) {
+			err = a.awaitDeletion(pod)
+		}
+		if err == nil || apierrors.IsNotFound(err) {
 			a.logf("  evicted %s, as promised", pod.name)
 			return nil
 		}
 	}
 	return err
+}
+
+// awaitDeletion waits for the controller to delete a pod, as the guard has announced.
+func (a *administrator) awaitDeletion(pod *snapshot) error {
+	for began := time.Now(); time.Since(began) < time.Duration(a.slowness)*2*webhookTimeout; time.Sleep(stepPause) {
+		if now := a.history.latest(pod.ref); now == nil || now.terminating {
+			return nil
+		}
+	}
+	return fmt.Errorf("the announced deletion of %s did not happen", pod.name)
+}
+
+// evictBesideBlank expects that the members of an unfinished scale-up are no reason to refuse. Other reasons may apply.
+func (a *administrator) evictBesideBlank(args []string) {
+	for attempt := 1; a.controller.isIntact(); attempt++ {
+		blank, pod := a.history.observe(never).affordableBlanks(planeOf(args[0])), a.history.latest(a.podOf(args[0]))
+		if len(blank) == 0 || pod == nil || pod.node == "" {
+			return
+		}
+		err := a.evictOneOf([]*snapshot{pod})
+		if a.accepted(err) || !slices.Contains(blank, memberInMessage.FindString(err.Error())) && !strings.Contains(err.Error(), "disruption budget") {
+			return
+		}
+		if attempt == promiseAttempts {
+			a.history.note(func(o *observer) { o.report(ruleScaleUp, "%v", err) })
+			return
+		}
+		a.wait(nil)
+	}
+}
+
+// affordableBlanks returns the members that are off and have never run, if all others are healthy and can spare one.
+func (o *observer) affordableBlanks(plane string) (names []string) {
+	p, vcp := o.planes[plane], o.objects.live(memberRef(kindVCP, plane))
+	if vcp == nil || len(p.voters()) < 3 {
+		return nil
+	}
+	for i, m := range p.members {
+		vm := o.objects.live(memberRef(kindVM, m.name))
+		switch {
+		case vm != nil && vm.halted && m.started == 0 && slices.Contains(vcp.blank, m.name):
+			names = append(names, m.name)
+		case m.standing.healthy == never && (i < vcp.replicas || vm != nil || m.votes()):
+			return nil
+		}
+	}
+	return names
 }
 
 // checkDrain holds the command to its promise for one control plane. Members that share the node take turns.

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"regexp"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -20,11 +21,13 @@ type proxy struct {
 	client     kubernetes.Interface
 	history    *history
 	transport  http.RoundTripper
+	// isProduct is true for the controller and the server, whose deletions of pods the guard does not see.
+	isProduct bool
 }
 
 func (a *administrator) newProxy(user *rest.Config) *proxy {
 	forwarder := harness.APIProxy(a, user)
-	p := &proxy{history: a.history, transport: forwarder.Transport}
+	p := &proxy{history: a.history, transport: forwarder.Transport, isProduct: user != a.Config}
 	forwarder.Transport = p
 	config := &rest.Config{Host: harness.Serve(a, forwarder).URL, QPS: -1}
 	p.client = kubernetes.NewForConfigOrDie(config)
@@ -44,10 +47,38 @@ func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
 	if isDryRun(r) {
 		return p.transport.RoundTrip(r)
 	}
-	end := p.history.beginRequest(path[1], path[3])
+	end := p.history.beginRequest(path[1], path[3], p.removalOf(r, path[2]))
 	response, err := p.transport.RoundTrip(r)
-	end(err == nil && response.StatusCode < 300)
+	end(outcomeOf(response))
 	return response, err
+}
+
+func (p *proxy) removalOf(r *http.Request, resource string) removal {
+	switch {
+	case strings.HasSuffix(r.URL.Path, "/eviction"):
+		return byEviction
+	case resource == "pods" && r.Method == http.MethodDelete && !p.isProduct:
+		return byDeletion
+	default:
+		return ""
+	}
+}
+
+// outcomeOf takes nil if there was no response. A status may be JSON or protobuf.
+func outcomeOf(response *http.Response) outcome {
+	if response == nil {
+		return failed
+	}
+	if response.StatusCode < http.StatusMultipleChoices {
+		return succeeded
+	}
+	body, _ := io.ReadAll(response.Body) // the client rejects a truncated body
+	_ = response.Body.Close()
+	response.Body = io.NopCloser(bytes.NewReader(body))
+	if bytes.Contains(body, []byte(deletionStartedCause)) {
+		return deletionStarted
+	}
+	return failed
 }
 
 // isDryRun also looks for the value All in the body of an eviction, which may be JSON or protobuf.

@@ -1,6 +1,7 @@
 package administrator
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -19,6 +20,16 @@ func (o *observer) trackOverrides(node *snapshot) {
 		track(o.overridden, node.override)
 		track(o.inTurn, node.planeOverrides)
 	}
+}
+
+func (o *observer) trackDrain(s *snapshot) {
+	n := cmp.Or(o.nodes[s.name], &node{draining: never, drainingReady: never})
+	n.draining = o.since(n.draining, s.draining)
+	n.drainingReady = o.since(n.drainingReady, s.draining && s.ready)
+	if n.drainedUntil = min(n.drainedUntil, o.now); s.draining {
+		n.drainedUntil = never
+	}
+	o.nodes[s.name] = n
 }
 
 // isDeclared reports whether the control plane has a vcp, or all its VMs are labelled and one asks for the guard.
@@ -54,6 +65,9 @@ func (o *observer) trackGuest(m *member) {
 	if runs && m.absent != never {
 		m.started = o.now
 	}
+	if runs {
+		m.node = vmi.node
+	}
 	m.absent = o.since(m.absent, !runs)
 	m.etcdFailed = vmi != nil && vmi.etcdStopped || m.etcdFailed && !o.isUp(m)
 }
@@ -84,7 +98,7 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 		return
 	}
 	m.disrupted = false
-	r := o.causeOf(s)
+	r := o.causeOf(m, s)
 	// A pending member may always be evicted, and can come up between the guard's decision and the deletion of its pod.
 	if r == nil || m.heldOff || o.isBeingReset(m) || s.kind == kindPod && upSince > r.began {
 		return
@@ -93,37 +107,55 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	if r.unguarded = r.unguarded || o.guarded > r.began; r.unguarded {
 		r.known = min(r.known, o.stored)
 	}
+	r.landed, r.racesOthers = o.now, r.isLate && !p.hasSoundBudget(r)
 	if m.votes() && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
 		o.checkDisruption(p, m, r)
 		o.checkNeighbours(p, m, r)
+		o.checkBypass(p, m, r)
+		o.checkOvertakingResets(p, m, r)
 	}
 }
 
 // causeOf returns a copy of the request that led to the change which took a member down. It returns nil for a crash, a lost
-// node and the administrator's own deletions.
-func (o *observer) causeOf(s *snapshot) *request {
+// node and the administrator's own deletions, unless they are those of a drain that the guard sees.
+func (o *observer) causeOf(m *member, s *snapshot) *request {
 	stopped := s.terminating || s.gone || s.halted
 	if !stopped || o.deleted[s.uid] || o.deleted[s.owner] {
 		return nil
 	}
 	var cause *request
 	for _, r := range o.requests {
-		// The guard may delete a pod while it handles the eviction, so the first request for a pod is the decisive one.
-		if r.effective && r.plane == s.plane && r.name == s.name && r.began < o.now && (cause == nil || s.kind != kindPod) {
+		if !r.effective || r.plane != s.plane || r.name != s.name || r.began >= o.now {
+			continue
+		}
+		if r.removal == byDeletion && !o.isGuardedDeletion(m, &r) {
+			return nil
+		}
+		// The controller deletes a pod on the strength of an earlier eviction, so the first request for a pod is the decisive one.
+		if cause == nil || s.kind != kindPod {
 			cause = &r
 		}
 	}
 	return cause
 }
 
-// isProtected reports whether the product promises to refuse an unsafe request. The PDB of unmanaged VMs is not the product's.
+// isGuardedDeletion reports whether the guard certainly took a deletion for a part of a drain. No PDB stands behind it.
+func (o *observer) isGuardedDeletion(m *member, r *request) bool {
+	n := o.nodes[m.node]
+	return n != nil && n.drainingReady <= r.began && o.guarded <= r.began && !r.unguarded
+}
+
+// hasSoundBudget reports whether the product's PDB stood behind an eviction. That of unmanaged VMs is not the product's.
+func (p *plane) hasSoundBudget(r *request) bool { return !p.unmanaged && p.budgetUpset <= r.known }
+
+// isProtected reports whether the product promises to refuse an unsafe request.
 func (o *observer) isProtected(p *plane, m *member, r *request) bool {
 	vmi := o.objects[memberRef(kindVMI, m.name)]
 	if vmi == nil || o.overridden[[2]string{vmi.node, p.name}] > r.known || p.declared > r.known {
 		return false
 	}
-	return !r.unguarded || !p.unmanaged && p.budgetUpset <= r.known
+	return !r.unguarded || p.hasSoundBudget(r)
 }
 
 // checkDisruption does not count a fault against the product if it came too late to be seen.
@@ -176,7 +208,8 @@ func (p *plane) knownDown(voters []*member, r *request) (names []string) {
 		}
 		// A PDB counts a pod that becomes ready, even if its guest runs on the wrong disks.
 		startedUnseen := r.unguarded && voter.started > r.known && voter.down < voter.started
-		if !startedUnseen && (voter.down <= known || voter.down != never && voter.disrupted) {
+		wasTakenDown := voter.down != never && voter.disrupted && (!r.racesOthers || voter.down == r.landed)
+		if !startedUnseen && (voter.down <= known || wasTakenDown) {
 			names = append(names, voter.name)
 		}
 	}
@@ -196,10 +229,17 @@ func (o *observer) checkTurn(p *plane, m *member, r *request) {
 	}
 }
 
+// checkBypass allows the guard to have a pod deleted only in a drain or under an override.
+func (o *observer) checkBypass(p *plane, m *member, r *request) {
+	if r.startsDeletion && max(o.nodes[m.node].drainedUntil, o.inTurn[[2]string{m.node, p.name}]) <= r.known {
+		o.report(ruleBypass, "the pod of %s was deleted from %s", m.name, m.node)
+	}
+}
+
 // checkNeighbours looks for a member that had blocked the node's drain before this healthy one was evicted.
 func (o *observer) checkNeighbours(p *plane, m *member, r *request) {
 	vmi, vcp := o.objects[memberRef(kindVMI, m.name)], o.objects[memberRef(kindVCP, p.name)]
-	if vcp == nil || !slices.Contains(vcp.installed, vmi.uid) || o.cordoned[vmi.node] > r.known || r.unguarded {
+	if vcp == nil || !slices.Contains(vcp.installed, vmi.uid) || o.nodes[vmi.node].draining > r.known || r.unguarded {
 		return
 	}
 	for _, other := range o.planes {

@@ -21,8 +21,10 @@ type action struct {
 
 // A member or control plane as the argument of a node action stands for its nodes, because scheduling is not repeatable.
 var actions = map[string]action{
-	"wait":         {0, "", (*administrator).wait, ""},
-	"await-checks": {0, "VCP", (*administrator).awaitChecks, ""},
+	"wait":          {0, "", (*administrator).wait, ""},
+	"linger":        {0, "", (*administrator).linger, ""},
+	"await-checks":  {0, "VCP", (*administrator).awaitChecks, ""},
+	"await-pending": {0, "VCP-MEMBER", (*administrator).awaitPending, ""},
 
 	"delete-vcp":    {2, "VCP background|background|orphan", (*administrator).deleteVCP, "wait edit apply-vcp"},
 	"apply-vcp":     {0, "VCP", (*administrator).applyVCP, "wait repair leave-etcd"},
@@ -47,16 +49,18 @@ var actions = map[string]action{
 	"migrate":       {3, "MEMBER", (*administrator).migrate, "wait end-migration"},
 	"end-migration": {0, "MEMBER finish|finish|cancel", (*administrator).endMigration, ""},
 
-	"edit":    {1, "VCP 1|3|3|5 Retain|Delete", (*administrator).edit, "apply-vcp"},
-	"memory":  {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
-	"rename":  {2, "VCP disk|network", (*administrator).rename, "undo"},
-	"undo":    {0, "VCP", (*administrator).undoRenames, ""},
-	"source":  {3, "VCP first|second|missing|blank", (*administrator).setSource, "wait correct"},
-	"size":    {2, "VCP 1Gi|20Gi|" + mistypedSize, (*administrator).setSize, "wait correct"},
-	"correct": {0, "VCP", (*administrator).correctDisks, ""},
-	"repair":  {2, "PLANE", (*administrator).repair, ""},
+	"edit":      {1, "VCP 1|3|3|5 Retain|Delete", (*administrator).edit, "apply-vcp"},
+	"memory":    {2, "VCP 2Gi|3Gi|4Gi", (*administrator).setMemory, ""},
+	"rename":    {2, "VCP disk|network", (*administrator).rename, "undo"},
+	"undo":      {0, "VCP", (*administrator).undoRenames, ""},
+	"source":    {3, "VCP first|second|missing|blank", (*administrator).setSource, "wait correct"},
+	"size":      {2, "VCP 1Gi|20Gi|" + mistypedSize, (*administrator).setSize, "wait correct"},
+	"correct":   {0, "VCP", (*administrator).correctDisks, ""},
+	"stabilize": {0, "VCP " + stabilization + "|" + slowStabilization, (*administrator).setStabilization, ""},
+	"repair":    {2, "PLANE", (*administrator).repair, ""},
 
 	"scale-up":      {2, "VCP", (*administrator).scaleUp, "wait repair wait scale-down"},
+	"add-blank":     {2, "VCP", (*administrator).addBlankMembers, "wait check-drain wait repair"},
 	"scale-down":    {2, "VCP", (*administrator).scaleDown, "leave-etcd"},
 	"recreate":      {2, "VCP 1|3|3|3|5", (*administrator).recreate, "wait repair wait repair leave-etcd"},
 	"leave-etcd":    {0, "VCP done|early|early", (*administrator).leaveEtcd, "wait wait check-drain remove-voters"},
@@ -73,20 +77,22 @@ var actions = map[string]action{
 	"reset":    {6, "VCP-MEMBER " + resetTypes, (*administrator).reset, "power-on"},
 	"power-on": {0, "VCP-MEMBER", (*administrator).resetOn, ""},
 
-	"evict":        {8, "MEMBER", (*administrator).evictMember, ""},
-	"drain":        {4, "MEMBER", (*administrator).drain, "wait uncordon"},
-	"check-drain":  {4, "MEMBER|PLANE", (*administrator).checkDrain, ""},
-	"uncordon":     {0, "", (*administrator).uncordonAll, ""},
-	"maintain":     {4, "MEMBER|PLANE", (*administrator).maintain, "wait abort"},
-	"abort":        {0, "", (*administrator).abort, ""},
-	"override":     {1, "MEMBER", (*administrator).override, "end-override"},
-	"override-all": {1, "PLANE", (*administrator).overrideAll, "end-override"},
-	"block":        {2, "MEMBER RerunOnFailure", (*administrator).setRunStrategy, "wait unblock"},
-	"unblock":      {0, "MEMBER Always", (*administrator).setRunStrategy, ""},
-	"end-override": {0, "", (*administrator).endOverrides, ""},
-	"restart":      {3, "VCP|VCP-MEMBER", (*administrator).restart, ""},
-	"replace":      {1, "VCP-MEMBER plain|--left-etcd", (*administrator).replace, ""},
-	"boot":         {4, "VCP|VCP-MEMBER plain|running", (*administrator).boot, ""},
+	"evict":              {8, "MEMBER", (*administrator).evictMember, ""},
+	"drain":              {4, "MEMBER", (*administrator).drain, "wait uncordon"},
+	"empty":              {4, "MEMBER " + marks + "|" + otherTaint + " evict|evict|delete", (*administrator).empty, "wait uncordon"},
+	"evict-beside-blank": {0, "VCP-MEMBER", (*administrator).evictBesideBlank, ""},
+	"check-drain":        {4, "MEMBER|PLANE", (*administrator).checkDrain, ""},
+	"uncordon":           {0, "", (*administrator).uncordonAll, ""},
+	"maintain":           {4, "MEMBER|PLANE", (*administrator).maintain, "wait abort"},
+	"abort":              {0, "", (*administrator).abort, ""},
+	"override":           {1, "MEMBER", (*administrator).override, "end-override"},
+	"override-all":       {1, "PLANE", (*administrator).overrideAll, "end-override"},
+	"block":              {2, "MEMBER RerunOnFailure", (*administrator).setRunStrategy, "wait unblock"},
+	"unblock":            {0, "MEMBER Always", (*administrator).setRunStrategy, ""},
+	"end-override":       {0, "", (*administrator).endOverrides, ""},
+	"restart":            {3, "VCP|VCP-MEMBER", (*administrator).restart, ""},
+	"replace":            {1, "VCP-MEMBER plain|--left-etcd", (*administrator).replace, ""},
+	"boot":               {4, "VCP|VCP-MEMBER plain|running", (*administrator).boot, ""},
 
 	"crash":              {3, "MEMBER", (*administrator).crash, ""},
 	"hang":               {3, "VCP-MEMBER", (*administrator).hang, "wait"},
@@ -96,6 +102,8 @@ var actions = map[string]action{
 	"attach-volumes":     {0, "PLANE", (*administrator).attachVolumes, ""},
 	"lose-node":          {1, "MEMBER plain|fence", (*administrator).loseNode, "recover-nodes"},
 	"recover-nodes":      {0, "", (*administrator).recoverNodes, ""},
+	"add-webhook":        {2, "PLANE deletions|evictions|both 2s|5s|8s", (*administrator).addSlowWebhook, "wait remove-webhook"},
+	"remove-webhook":     {0, "PLANE", (*administrator).removeSlowWebhook, ""},
 	"stop-controller":    {1, "", (*administrator).stopController, "start-controller"},
 	"pause-controller":   {0, "", (*administrator).pauseController, ""},
 	"start-controller":   {0, "", (*administrator).startController, ""},
@@ -153,16 +161,15 @@ type generator struct {
 }
 
 // generate enables only about half of the actions for each seed. With all of them, the control planes would hardly
-// ever be well enough for the product to disrupt them.
+// ever be well enough for the product to disrupt them. Consecutive seeds open with each scene in turn, while all is still sound.
 func generate(seed uint64, length int) script {
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), managed: []string{east, west}}
-	s := script{g.setup()}
+	opening := scenes[seed%uint64(len(scenes))]
+	s := script{g.setup(opening.needs)}
 	for len(g.verbs) < 20 {
 		g.enableVerbs()
 	}
-	if g.IntN(2) == 0 { // the control planes are still sound
-		s = append(s, g.scene()...)
-	}
+	s = append(s, g.cast(opening, g.managed[len(g.managed)-1])...)
 	for len(s) <= length {
 		if g.IntN(sceneOdds) == 0 {
 			s = append(s, g.scene()...)
@@ -172,10 +179,12 @@ func generate(seed uint64, length int) script {
 	return s[:length+1]
 }
 
-func (g *generator) setup() step {
+func (g *generator) setup(needs need) step {
 	s := step{verb: "setup"}
-	for _, option := range []string{"start", "preferred", "spare", "standby", "image", "restarts", "connected"} {
-		if g.IntN(2) == 0 {
+	for _, option := range []string{"start", "preferred", "spare", "standby", "image", "restarts", "taints", "connected"} {
+		isNeeded := option == "connected" && needs&connection != 0
+		makesRoom := option == "preferred" || option == "spare"
+		if isNeeded || g.IntN(2) == 0 && !(makesRoom && needs&noRoom != 0) {
 			s.args = append(s.args, option)
 		}
 	}
@@ -183,13 +192,16 @@ func (g *generator) setup() step {
 	if g.IntN(4) == 0 {
 		s.args = append(s.args, "protected")
 	}
-	if size := pick(g, []string{"", "", "", "one", "five", "five"}); size != "" {
-		s.args = append(s.args, size)
-	}
+	size := pick(g, []string{"", "", "", "one", "five", "five"})
 	if g.IntN(2) == 0 {
 		g.managed = []string{east}
 		s.args = append(s.args, fmt.Sprintf("unmanaged=%d,%d,%d", 1+g.IntN(3), 1+g.IntN(3), 1+g.IntN(3)))
 		g.pending = []step{g.draw("label", nil)}
+	}
+	// The first scene plays in west, which has three members, unless that is unmanaged.
+	spoilsScene := len(g.managed) == 1 && (size == "one" || needs&threeMembers != 0)
+	if size != "" && !spoilsScene {
+		s.args = append(s.args, size)
 	}
 	return s
 }

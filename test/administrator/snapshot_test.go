@@ -35,22 +35,24 @@ type snapshot struct {
 	// labelled is true if it has the label of its control plane.
 	labelled bool
 	// These describe a VMI. installer is true if it runs one.
-	running, installer, agentStopped, etcdStopped bool
+	running, installer, agentStopped, etcdStopped, unschedulable bool
 	// These describe a VM.
 	halted, staysOff, guard, leftEtcd, backsOff, overridesBoot bool
-	// These describe a node. override and planeOverrides are its annotations.
-	cordoned                 bool
+	// These describe a node. draining is true if it is cordoned or has a drain's taint. The others are its annotations.
+	draining                 bool
 	override, planeOverrides string
 	// instances holds the VMIs in the status of a vcp, and installed those that it reports as installed and healthy.
 	instances, installed []types.UID
 	observedGeneration   int64
 	// phases has the phase of each member that a vcp reports as installed.
 	phases map[string]string
+	// blank holds the members whose disks a vcp reports as blank.
+	blank []string
 	// reportsLoss is true for a vcp that reports both verified etcd and QuorumLost.
 	reportsLoss bool
 	// These come from the spec of a vcp.
-	replicas                                      int
-	deletesDisks, allowsDowntime, needsConnection bool
+	replicas                                                        int
+	deletesDisks, allowsDowntime, needsConnection, stabilizesSlowly bool
 }
 
 // hardware is what an installation depends on.
@@ -96,7 +98,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 	switch r.kind {
 	case kindNode:
 		s.ready, s.override = condition(o, "Ready")["status"] == "True", annotations[overrideAnnotation]
-		s.cordoned, s.planeOverrides = field[bool](o.Object, "spec.unschedulable"), annotations[planeOverridesAnnotation]
+		s.draining, s.planeOverrides = isDraining(o), annotations[planeOverridesAnnotation]
 	case kindPod:
 		s.node = field[string](o.Object, "spec.nodeName")
 	case kindClaim:
@@ -113,6 +115,7 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 		}
 		s.installer = strings.HasPrefix(annotations[guest.KeyProgram], string(guest.Installer))
 		s.agentStopped, s.etcdStopped = annotations[guest.KeyAgent] == "false", annotations[etcdStoppedAnnotation] != ""
+		s.unschedulable = condition(o, "PodScheduled")["reason"] == "Unschedulable"
 		s.running = field[string](o.Object, "status.phase") == "Running"
 		s.ready = s.running && annotations[guest.KeyProgram] == string(guest.OS) && annotations[guest.KeyHanging] != "true"
 	case kindVCP:
@@ -121,14 +124,24 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 	return s
 }
 
+func isDraining(node *manifest) bool {
+	return field[bool](node.Object, "spec.unschedulable") || slices.ContainsFunc(items(node.Object, "spec.taints"), func(taint map[string]any) bool {
+		return taint["effect"] == "NoSchedule" && slices.Contains(drainTaints, field[string](taint, "key"))
+	})
+}
+
 func (s *snapshot) describeVCP(o *manifest) {
 	s.observedGeneration, s.replicas = field[int64](o.Object, "status.observedGeneration"), int(field[int64](o.Object, "spec.replicas"))
 	s.deletesDisks, s.allowsDowntime = field[string](o.Object, "spec.deletionPolicy") == "Delete", field[bool](o.Object, "spec.allowDowntime")
 	s.reportsLoss = condition(o, "EtcdVerified")["status"] == "True" && condition(o, "Available")["reason"] == "QuorumLost"
 	acceptsRule := slices.Contains(field[[]any](o.Object, "spec.acceptedRules"), any(etcdHealthRule))
 	s.needsConnection = field[any](o.Object, "spec.health.target") == nil && !acceptsRule
+	s.stabilizesSlowly = field[string](o.Object, "spec.health.stabilization") == slowStabilization
 	s.phases = map[string]string{}
 	for _, m := range items(o.Object, "status.members") {
+		if m["data"] == "Blank" {
+			s.blank = append(s.blank, field[string](m, "name"))
+		}
 		if field[bool](m, "installed") {
 			s.phases[field[string](m, "name")] = field[string](m, "phase")
 		}

@@ -34,6 +34,21 @@ func (s *story) fail(member, phase string) {
 	s.setPhase(member, phase)
 }
 
+// waitForNode has east-1 drained off its node, and find no other.
+func (s *story) waitForNode() {
+	s.setDraining("east-1", true)
+	s.evict("east-1")
+	s.write(memberRef(kindVMI, "east-1"), func(o *snapshot) { *o = snapshot{ref: o.ref, uid: "next", unschedulable: true} })
+	s.setPhase("east-1", "Pending")
+}
+
+func (s *story) powerOffBehindDrain() {
+	s.waitForNode()
+	s.store()
+	s.halt("east-1")
+	s.setPhase("east-1", "Off")
+}
+
 // answer is what the server must do with a reset.
 type answer int
 
@@ -66,6 +81,28 @@ var resetStories = map[string]struct {
 		s.evict("east-1")
 		s.fail("east-0", "Unhealthy")
 	}, want: accept},
+	"another was powered off while it waited for a drained node": {before: (*story).powerOffBehindDrain, want: refuse},
+	"another was powered off before the controller saw it wait": {before: func(s *story) {
+		s.waitForNode()
+		s.halt("east-1")
+	}},
+	"the node that the other waited for is back": {before: func(s *story) {
+		s.powerOffBehindDrain()
+		s.setDraining("east-1", false)
+	}, want: accept},
+	"another was powered off while it ran on a drained node": {before: func(s *story) {
+		s.setDraining("east-1", true)
+		s.halt("east-1")
+	}, want: accept},
+	"it is stabilizing, and another has a dead etcd": {before: func(s *story) {
+		s.fail("east-1", "Unhealthy")
+		s.write(memberRef(kindVCP, east), func(o *snapshot) { o.stabilizesSlowly, o.installed = true, o.installed[:1] })
+		s.setPhase("east-0", "Starting")
+	}, want: refuse},
+	"another's eviction is allowed, and has yet to show": {before: func(s *story) {
+		s.write(launcherOf("east-1"), func(o *snapshot) { o.owner = "vmi/east-1" })
+		s.request("east-1")
+	}},
 	"quorum is lost already": {before: func(s *story) {
 		s.fail("east-1", "Unhealthy")
 		s.fail("east-2", "Unhealthy")

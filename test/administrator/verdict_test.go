@@ -67,8 +67,10 @@ func (s *story) request(member string) {
 	s.requests = append(s.requests, request{plane: east, name: "virt-launcher-" + member, began: s.now(), known: s.now(), effective: true})
 }
 
+func launcherOf(member string) ref { return ref{kindPod, east, "virt-launcher-" + member} }
+
 func (s *story) stopPod(member string) {
-	s.write(ref{kindPod, east, "virt-launcher-" + member}, func(o *snapshot) { o.owner, o.terminating = types.UID("vmi/"+member), true })
+	s.write(launcherOf(member), func(o *snapshot) { o.owner, o.terminating = types.UID("vmi/"+member), true })
 }
 
 func (s *story) evict(member string) {
@@ -330,7 +332,7 @@ var stories = verdicts{
 		s.evict("east-0")
 	}, ruleBlank},
 	"an eviction from a node that another control plane blocks": {func(s *story) {
-		s.write(ref{kindNode, "", "east-0"}, func(o *snapshot) { o.cordoned = true })
+		s.write(ref{kindNode, "", "east-0"}, func(o *snapshot) { o.draining = true })
 		s.write(memberRef(kindVM, "west-0"), func(o *snapshot) { o.staysOff = true })
 		s.write(memberRef(kindVMI, "west-0"), func(o *snapshot) { o.ready, o.node = true, "east-0" })
 		s.write(memberRef(kindVCP, west), func(o *snapshot) { o.installed, o.replicas = []types.UID{"vmi/west-0"}, 1 })
@@ -381,6 +383,7 @@ func (all verdicts) check(t *testing.T) {
 }
 
 func TestTwentySeedsUseEveryActionAndTheirScriptsReplay(t *testing.T) {
+	require.LessOrEqual(t, len(scenes), 20, "each scene must open one of the seeds")
 	unused := maps.Clone(actions)
 	for seed := range uint64(20) {
 		s := generate(seed+1, 100)
