@@ -42,10 +42,10 @@ func (r liveMembers) List(ctx context.Context, list client.ObjectList, options .
 	}
 }
 
-// othersOnCordonedNodes returns the cached control planes, except own, that have a VMI on a cordoned node.
-func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, hosts quorum.Nodes) (groups []*quorum.Group, err error) {
+// othersOnDrainedNodes returns the cached control planes, except own, that have a VMI on a node that is being drained.
+func (g Gate) othersOnDrainedNodes(ctx context.Context, own client.ObjectKey, hosts quorum.Nodes) (groups []*quorum.Group, err error) {
 	var vmis kubevirtv1.VirtualMachineInstanceList
-	if err := g.Client.List(ctx, &vmis, skipUncordoned(hosts), client.UnsafeDisableDeepCopy); err != nil {
+	if err := g.Client.List(ctx, &vmis, skipOtherNodes(hosts), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("failed to list VMIs: %w", err)
 	}
 	var keys []client.ObjectKey
@@ -71,12 +71,12 @@ func (g Gate) othersOnCordonedNodes(ctx context.Context, own client.ObjectKey, h
 	return groups, err
 }
 
-// skipUncordoned leaves out the VMIs that KubeVirt has labelled with an uncordoned node, because a list copies each
-// item. A VMI without the label is listed.
-func skipUncordoned(hosts quorum.Nodes) client.ListOption {
-	uncordoned := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Draining)
-	elsewhere, err := labels.NewRequirement(kubevirtv1.NodeNameLabel, selection.NotIn, uncordoned)
-	if err != nil { // all nodes are cordoned, or a name is too long for a label
+// skipOtherNodes leaves out the VMIs that KubeVirt has labelled with a node that is not being drained, because a list
+// copies each item. A VMI without the label is listed.
+func skipOtherNodes(hosts quorum.Nodes) client.ListOption {
+	inService := slices.DeleteFunc(slices.Collect(maps.Keys(hosts)), hosts.Draining)
+	elsewhere, err := labels.NewRequirement(kubevirtv1.NodeNameLabel, selection.NotIn, inService)
+	if err != nil { // all nodes are being drained, or a name is too long for a label
 		return client.MatchingLabelsSelector{Selector: labels.Everything()}
 	}
 	return client.MatchingLabelsSelector{Selector: labels.NewSelector().Add(*elsewhere)}

@@ -27,31 +27,38 @@ func claimHolder(group *quorum.Group) *quorum.Member {
 	})
 }
 
-// markClaimed counts another member as going down if its reset has been allowed, but does not show yet.
-func (d Decision) markClaimed(now time.Time) {
+func claimOf(m *quorum.Member, admission quorum.Admission) string {
+	return record.ResetClaim(string(m.VMIUID), admission.End())
+}
+
+// markReset counts another member as going down if the BMC server has claimed it. The guard's own claims are left to the
+// admissions, which hold back an eviction for a shorter time than a reset.
+func (l *ledger) markReset(d Decision) {
 	holder := claimHolder(d.Group)
 	if holder == nil {
 		return
 	}
-	claimed := record.ClaimedVMI(holder.VM.Annotations[markers.ResetClaim], now)
+	claim := holder.VM.Annotations[markers.ResetClaim]
+	claimed := record.ClaimedVMI(claim, l.readAt)
 	for _, m := range d.Group.Members {
-		if m != d.Member && m.MayVote() && string(m.VMIUID) == claimed {
+		isClaimed := m != d.Member && m.MayVote() && string(m.VMIUID) == claimed
+		if isClaimed && claim != claimOf(m, l.admissions[m.VMIUID]) {
 			m.Evicting = true
 		}
 	}
 }
 
-// writeClaim announces an allowed eviction to the BMC server, which cannot read the Lease. Both write the claim only if its
-// VM is as they have read it, so of a concurrent eviction and reset one sees the other. It returns only such a conflict: a
+// writeClaim announces an allowed removal to the BMC server, which cannot read the Lease. Both write the claim only if its
+// VM is as they have read it, so of a concurrent removal and reset one sees the other. It returns only such a conflict: a
 // drain must not depend on KubeVirt's webhooks, whose pods it may just have evicted.
-func (g Gate) writeClaim(ctx context.Context, d Decision) error {
+func (g Gate) writeClaim(ctx context.Context, d Decision, admission quorum.Admission) error {
 	holder := claimHolder(d.Group)
 	if holder == nil || d.Group.OutOfScope {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
 	defer cancel()
-	claim := record.ResetClaim(string(d.Member.VMIUID), g.Now().Add(quorum.AdmissionTTL))
+	claim := claimOf(d.Member, admission)
 	err := hosting.Change(ctx, g.Client, holder.VM, func(vm *kubevirtv1.VirtualMachine) { vm.Annotations[markers.ResetClaim] = claim })
 	if apierrors.IsConflict(err) {
 		return err

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -34,6 +33,7 @@ type guard struct {
 	admitting chan struct{}
 	// dryRunning does the same for dry runs. They store nothing, so several can run at once, and no eviction waits for them.
 	dryRunning chan struct{}
+	deletions  podDeletions
 }
 
 // maxDryRuns leaves most of the client's rate limit to evictions, while check-drain tries every member on a node.
@@ -48,11 +48,12 @@ func newGuard(cached client.Client, live client.Reader, recorder events.EventRec
 		gate:   eviction.Gate{Client: cached, Live: live, Namespace: o.Namespace, Now: o.Now},
 		logger: o.Logger, recorder: recorder,
 		admitting: make(chan struct{}, 1), dryRunning: make(chan struct{}, maxDryRuns),
+		deletions: podDeletions{admitted: make(chan eviction.Decision)},
 		evictions: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "kubevirt_redfish_guard_evictions_total", Help: "Evictions of running members, by the guard's decision.",
 		}, []string{"outcome"}),
 		failures: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "kubevirt_redfish_guard_failures_total", Help: "Evictions and deletions that the guard failed to evaluate, including dry runs.",
+			Name: "kubevirt_redfish_guard_failures_total", Help: "Evictions and deletions that the guard failed to evaluate or carry out.",
 		}),
 	}
 }
@@ -75,14 +76,22 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 		d.Problem = problem.New(problem.GuardFailed, "failed to evaluate the eviction", "see the log of the kubevirt-redfish controller")
 		d.Blocker = d.Problem.String()
 	}
+	// The PDB would deny this eviction, so the member can leave only if its pod is deleted.
+	needsDeletion := d.TakesMemberDown() && r.way == quorum.Eviction && d.Removal == quorum.Deletion
+	if needsDeletion && !r.dryRun {
+		if g.deletions.start(ctx, d) {
+			g.record(ctx, d, request.UserInfo.Username)
+		}
+		return denyUntilDeleted(d)
+	}
 	if d.Member != nil && !r.dryRun {
 		g.record(ctx, d, request.UserInfo.Username)
 	}
 	switch {
 	case !d.Problem.Exists():
 		return admission.Allowed("")
-	case r.isDeletion:
-		return deny("on a cordoned node, deleting a member's pod counts as an eviction: " + d.Blocker + "; try again, or see `kubevirt-redfish override`")
+	case r.way == quorum.Deletion:
+		return deny("during a drain, deleting a member's pod counts as an eviction: " + d.Blocker + "; try again, or see `kubevirt-redfish override`")
 	default:
 		return deny(d.Blocker)
 	}
@@ -98,7 +107,8 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	if err != nil || plane.Name == "" {
 		return eviction.Decision{}, err
 	}
-	cached, err := g.gate.Check(ctx, plane, vmiOf(pod))
+	request := eviction.Request{Plane: plane, Pod: pod, Removal: r.way}
+	cached, err := g.gate.Check(ctx, request)
 	if err != nil {
 		return eviction.Decision{}, err
 	}
@@ -107,16 +117,22 @@ func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error
 	if !cached.Group.Guarded && !hasOverride {
 		return eviction.Decision{}, nil
 	}
-	if r.isDeletion && !g.isDraining(ctx, pod.Spec.NodeName) {
+	if r.way == quorum.Deletion && !g.isDraining(ctx, pod.Spec.NodeName) {
 		return eviction.Decision{}, nil
 	}
 	// A drain retries an eviction, so the cache is enough to deny one. A deletion is not retried, and may directly follow a
 	// power-off that the cache lacks.
-	if cached.Problem.Exists() && !r.isDeletion {
+	if cached.Problem.Exists() && r.way == quorum.Eviction {
 		return cached, nil
 	}
 	// This includes a member that the cache shows as not running, because it may have started since.
-	return g.confirm(ctx, r, cached, pod)
+	d, err := g.admit(ctx, request, r.dryRun)
+	if err != nil && g.isOverridden(ctx, cached.Group, pod) {
+		// An administrator must be able to get a node back from a failing guard.
+		g.recordFailure(r, err)
+		return cached, nil
+	}
+	return d, err
 }
 
 // runningPod returns nil unless the pod has a controller, is on a node and has not begun to end.
@@ -138,8 +154,6 @@ func (g *guard) runningPod(ctx context.Context, key client.ObjectKey) (*corev1.P
 	return pod, nil
 }
 
-func vmiOf(pod *corev1.Pod) types.UID { return metav1.GetControllerOfNoCopy(pod).UID }
-
 // isOverridden reports whether the cache shows an override of the pod's node for the control plane. One for all nodes does
 // not count: only a working guard can take its members one at a time.
 func (g *guard) isOverridden(ctx context.Context, group *quorum.Group, pod *corev1.Pod) bool {
@@ -155,8 +169,8 @@ func (g *guard) cachedNode(ctx context.Context, name string) *corev1.Node {
 	return node
 }
 
-// isDraining reports whether the node is cordoned and ready. The pods of a lost node must stay deletable. It
-// reads the node live, because a drain deletes pods directly after its cordon, and falls back to the cache.
+// isDraining reports whether the node is being drained and ready. The pods of a lost node must stay deletable. It
+// reads the node live, because a drain deletes pods directly after its cordon or taint, and falls back to the cache.
 func (g *guard) isDraining(ctx context.Context, host string) bool {
 	node := &corev1.Node{}
 	if err := g.gate.Live.Get(ctx, client.ObjectKey{Name: host}, node); client.IgnoreNotFound(err) != nil {
@@ -166,36 +180,7 @@ func (g *guard) isDraining(ctx context.Context, host string) bool {
 	return hosts.Draining(host) && hosts.Ready(host)
 }
 
-// confirm repeats a decision on live objects, and carries it out if only the PDB is in the way.
-func (g *guard) confirm(ctx context.Context, r removal, cached eviction.Decision, pod *corev1.Pod) (eviction.Decision, error) {
-	d, err := g.admit(ctx, cached.Group, vmiOf(pod), r.dryRun)
-	if err != nil {
-		if !g.isOverridden(ctx, cached.Group, pod) {
-			return d, err
-		}
-		// An administrator must be able to get a node back from a failing guard.
-		g.recordFailure(r, err)
-		d = cached
-	}
-	isRealEviction := !r.dryRun && !r.isDeletion
-	isAdmitted := d.Member != nil && !d.Problem.Exists()
-	if isRealEviction && isAdmitted && bypassesPDB(d) {
-		// The API server asks no PDB about a pod that is terminating.
-		return d, g.gate.DeletePod(ctx, pod)
-	}
-	return d, nil
-}
-
-func bypassesPDB(d eviction.Decision) bool {
-	// Callers are not authenticated, so only a cordon shows that an administrator wants the pod gone. Outside its
-	// namespaces, the controller may not delete pods.
-	if !d.Cordoned || d.Group.OutOfScope {
-		return false
-	}
-	return d.Member.Override != nil || d.Group.PDBBlocks(d.Member)
-}
-
-func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, dryRun bool) (eviction.Decision, error) {
+func (g *guard) admit(ctx context.Context, request eviction.Request, dryRun bool) (eviction.Decision, error) {
 	decide := g.gate.Admit
 	tokens := g.admitting
 	if dryRun {
@@ -208,12 +193,20 @@ func (g *guard) admit(ctx context.Context, group *quorum.Group, vmi types.UID, d
 	case <-ctx.Done():
 		return eviction.Decision{}, fmt.Errorf("too many concurrent evictions: %w", ctx.Err())
 	}
-	return decide(ctx, group.Key(), vmi)
+	return decide(ctx, request)
 }
 
 // deny omits Retry-After: client-go would retry ten times silently before the drain printed the reason.
 func deny(reason string) admission.Response {
 	response := admission.Denied(reason)
 	response.Result.Code, response.Result.Reason = http.StatusTooManyRequests, metav1.StatusReasonTooManyRequests
+	return response
+}
+
+// denyUntilDeleted makes the drain try again, and then find the pod terminating or gone.
+func denyUntilDeleted(d eviction.Decision) admission.Response {
+	response := deny("member " + d.Member.Name + " of " + d.Group.Name + " may go, and the controller is deleting its pod to get it past the " +
+		"PodDisruptionBudget; try again, and if it stays, see the Events in namespace " + d.Group.Namespace)
+	response.Result.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: eviction.CausePodDeletionStarted}}}
 	return response
 }

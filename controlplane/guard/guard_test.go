@@ -7,12 +7,14 @@ import (
 	"log/slog"
 	"net/http"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/tools/events"
@@ -56,12 +58,28 @@ func (c *testCluster) reviewWithCache(cache client.Client, member, eviction stri
 	var r admission.Request
 	namespace, name, _ := strings.Cut(member, "/")
 	r.Namespace, r.Name, r.Object.Raw, r.UserInfo.Username = namespace, "launcher-"+name, []byte(eviction), "drainer"
-	g := newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	g, stop := c.startReplica(cache)
+	defer stop()
 	response := g.Handle(c.t.Context(), r)
 	if !response.Allowed {
 		require.EqualValues(c.t, http.StatusTooManyRequests, response.Result.Code)
 	}
+	if apierrors.HasStatusCause(&apierrors.StatusError{ErrStatus: *response.Result}, deletionStarted) {
+		return deletionStarted
+	}
 	return response.Result.Message
+}
+
+// deletionStarted is what review returns for an eviction that the guard carries out by deleting the pod.
+const deletionStarted = "PodDeletionStarted"
+
+// startReplica returns a guard, and a function that waits for the deletions that it has started.
+func (c *testCluster) startReplica(cache client.Client) (g *guard, stop func()) {
+	g = newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	ctx, cancel := context.WithCancel(c.t.Context())
+	var wg sync.WaitGroup
+	wg.Go(func() { g.deletePods(ctx) })
+	return g, func() { cancel(); wg.Wait() }
 }
 
 func (c *testCluster) hasPod(member string) bool {
@@ -78,7 +96,7 @@ func TestReplicasAllowOneOfTwoConcurrentEvictions(t *testing.T) {
 	require.Equal(t, "member prod-0 of prod is being evicted; wait until it is healthy", c.review("cp1/prod-1", "{}"))
 	require.Empty(t, c.review("cp1/any-other-pod", "{}"))
 	require.Empty(t, c.review("cp2/prod-1", "{}"))
-	c.now = c.now.Add(quorum.AdmissionTTL)
+	c.now = c.now.Add(quorum.EvictionTime)
 	require.Empty(t, c.review("cp1/prod-1", "{}"), "an eviction that never happened must expire")
 }
 
@@ -148,10 +166,10 @@ func TestDrainBypassesThePDBForGuestsWithoutAgent(t *testing.T) {
 	c := newCluster(t, o)
 	require.Empty(t, c.review("cp1/prod-1", "{}"))
 	require.True(t, c.hasPod("prod-1"), "its node is not being drained")
-	c.now = c.now.Add(quorum.AdmissionTTL)
+	c.now = c.now.Add(quorum.RequestTime)
 	require.Empty(t, c.review("cp1/prod-0", dryRun))
 	require.True(t, c.hasPod("prod-0"))
-	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, deletionStarted, c.review("cp1/prod-0", "{}"))
 	require.False(t, c.hasPod("prod-0"))
 }
 
@@ -163,7 +181,7 @@ func TestDrainBypassesTheRaisedPDBOnlyForAMemberThatMayGo(t *testing.T) {
 	c := newCluster(t, o)
 	require.Contains(t, c.review("cp1/prod-1", "{}"), "is being deleted")
 	require.True(t, c.hasPod("prod-1"))
-	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, deletionStarted, c.review("cp1/prod-0", "{}"))
 	require.False(t, c.hasPod("prod-0"))
 }
 
@@ -180,7 +198,7 @@ func TestDrainBypassesThePDBForAMemberThatHasLeftEtcd(t *testing.T) {
 	o.VMs[2].Annotations = map[string]string{markers.LeftEtcd: "true"}
 	o.VMIs[0].Status.Conditions, o.Launchers[0].Status.Conditions = nil, nil // that keeps the member from being deleted
 	c := newCluster(t, o)
-	require.Empty(t, c.review("cp1/prod-2", "{}"))
+	require.Equal(t, deletionStarted, c.review("cp1/prod-2", "{}"))
 	require.False(t, c.hasPod("prod-2"))
 	require.NotEmpty(t, c.review("cp1/prod-1", "{}"))
 }
@@ -234,7 +252,7 @@ func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
 		node.Annotations = map[string]string{markers.ControlPlaneOverrides: `[{"controlPlanes": ["cp1/prod"], "reason": "upgrade", "until": "2026-01-01T03:00:00Z"}]`}
 	}
 	c := newCluster(t, o)
-	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, deletionStarted, c.review("cp1/prod-0", "{}"))
 	require.Contains(t, <-c.recorder.Events, "EvictionOverridden")
 	require.Contains(t, c.review("cp1/prod-1", "{}"), "prod-0 of prod is being evicted")
 	c.now = c.now.Add(time.Hour)

@@ -44,7 +44,7 @@ func TestGuardTrustsNothingStaleAndDeletesNoPodOutsideItsNamespaces(t *testing.T
 			c.edit(o)
 			cluster := newCluster(t, o)
 			lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ours", Name: markers.TargetHealthLease}}
-			hosting.Freshness{Renewed: cluster.now, Duration: quorum.AdmissionTTL, Namespaces: "other"}.StoreIn(lease)
+			hosting.Freshness{Renewed: cluster.now, Duration: quorum.EvictionTime, Namespaces: "other"}.StoreIn(lease)
 			require.NoError(t, cluster.Create(t.Context(), lease))
 
 			refusal := cluster.review("cp1/prod-0", "{}")

@@ -7,23 +7,25 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // removal is a request to evict or delete a pod.
 type removal struct {
-	pod        client.ObjectKey
-	isDeletion bool
-	dryRun     bool
+	pod    client.ObjectKey
+	way    quorum.Removal
+	dryRun bool
 }
 
 func removalOf(request admission.Request) removal {
-	r := removal{
-		pod:        client.ObjectKey{Namespace: request.Namespace, Name: request.Name},
-		isDeletion: request.Operation == admissionv1.Delete,
-		dryRun:     isDryRun(request),
+	r := removal{pod: client.ObjectKey{Namespace: request.Namespace, Name: request.Name}, dryRun: isDryRun(request)}
+	if request.Operation != admissionv1.Delete {
+		return r
 	}
+	r.way = quorum.Deletion
 	var pod deleted
-	if r.isDeletion && json.Unmarshal(request.OldObject.Raw, &pod) == nil {
+	if json.Unmarshal(request.OldObject.Raw, &pod) == nil {
 		r.pod.Name = pod.Metadata.Name
 	}
 	return r

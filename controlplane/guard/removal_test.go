@@ -47,7 +47,7 @@ func overrideHost0(o *quorum.Objects) {
 
 func TestPodDeletionIsGuardedOnlyDuringADrain(t *testing.T) {
 	c := newCluster(t, degradedDrain(unchanged))
-	require.Regexp(t, "^on a cordoned node, .* eviction: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
+	require.Regexp(t, "^during a drain, .* eviction: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
 
 	for name, edit := range map[string]func(*quorum.Objects){
 		"not cordoned": func(o *quorum.Objects) { o.Nodes["host-0"].Spec.Unschedulable = false },
@@ -89,7 +89,7 @@ func TestOverrideWorksWhileTheGuardCannotRecordEvictions(t *testing.T) {
 		return errors.New("forbidden")
 	}})
 	require.Empty(t, c.reviewDeletion(c))
-	require.Empty(t, c.review("cp1/prod-0", "{}"))
+	require.Equal(t, deletionStarted, c.review("cp1/prod-0", "{}"))
 	require.False(t, c.hasPod("prod-0"))
 }
 

@@ -52,7 +52,7 @@ func TestAllowedEvictionIsAnnouncedToResetProtection(t *testing.T) {
 	require.Empty(t, c.review("cp1/prod-1", "{}"))
 	claim := c.claimHolder().Annotations[markers.ResetClaim]
 	require.Equal(t, "cp1-prod-1-instance", record.ClaimedVMI(claim, c.now))
-	require.Empty(t, record.ClaimedVMI(claim, c.now.Add(quorum.AdmissionTTL)), "an eviction that never happened must expire")
+	require.Empty(t, record.ClaimedVMI(claim, c.now.Add(quorum.RequestTime)), "an eviction that never happened must expire")
 }
 
 func TestEvictionThatLosesTheRaceToAResetIsDenied(t *testing.T) {

@@ -90,6 +90,7 @@ func (s *server) Start(ctx context.Context) error {
 	defer cancel()
 	wg.Go(func() { s.certificate.run(ctx, s.Logger) })
 	wg.Go(func() { s.watchPermissions(ctx) })
+	wg.Go(func() { s.guard.deletePods(ctx) })
 	serving := manager.Server{
 		Name: "guard", ShutdownTimeout: new(5 * time.Second),
 		Listener: tls.NewListener(listener, s.tlsConfig()),

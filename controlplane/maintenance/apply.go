@@ -78,13 +78,13 @@ func (r *Reconciler) evictPod(ctx context.Context, s *state, d decision) {
 	r.backoffs[d.pod.UID] = last
 }
 
-// requestEviction leaves it to the guard to take a member past its PDB, because that also records the use of an override. It
-// does so itself if the guard has not, as when it is unreachable.
+// requestEviction always asks the guard first, because that records the use of an override. It then deletes the pod of a member
+// that has to get past its PDB. The guard may be unreachable, and if it deletes the pod too, it does not say whether that has worked.
 func (r *Reconciler) requestEviction(ctx context.Context, d decision) error {
 	err := hosting.Evict(ctx, r.Core, d.pod)
 	isMembersOwnPod := d.member != nil && d.member.Pod != nil && d.member.Pod.UID == d.pod.UID
-	if apierrors.IsTooManyRequests(err) && isMembersOwnPod && d.group.PDBBlocks(d.member) {
-		return r.gate().Evict(ctx, r.Core, d.group, d.member)
+	if apierrors.IsTooManyRequests(err) && isMembersOwnPod && d.group.NeedsDeletion(d.member) {
+		return r.gate().Delete(ctx, d.group, d.member)
 	}
 	return err
 }

@@ -115,7 +115,7 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":                       {own},
 		"host-0, which the HostMaintenance \"kernel\" has cordoned; .*release host-0`$": {own, held},
 		"host-0, which is not ready during its maintenance; wait":                       {own, notReadyFor(time.Minute)},
-		"host-0, which has the taint of a drain; .*end that maintenance$":               {taint("host-0", "medik8s.io/drain")},
+		"host-0, which has the drain taint medik8s.io/drain; .*end that drain or maintenance$":               {taint("host-0", "medik8s.io/drain")},
 		"host-0, which has failed; repair that node$":                                   {notReadyFor(time.Minute)},
 		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":               {own, localDisk},
 		"its disks are on host-0, which has failed; .*replace the member$":              {notReadyFor(time.Minute), localDisk},

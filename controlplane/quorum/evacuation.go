@@ -15,14 +15,13 @@ import (
 )
 
 // KubeVirtRefusal returns why KubeVirt would refuse the member's eviction without getting it off its node. drained names
-// nodes that are about to be cordoned too. It follows pod-eviction-admitter.go of KubeVirt 1.9. A dry run cannot tell,
+// nodes that are about to be drained too. It follows pod-eviction-admitter.go of KubeVirt 1.9. A dry run cannot tell,
 // because KubeVirt gives the same answer whether or not the member will leave.
 func (g *Group) KubeVirtRefusal(m *Member, drained ...string) problem.Problem {
 	if !m.MayVote() || m.VMI == nil || m.Pod == nil {
 		return problem.None
 	}
-	// KubeVirt copies the cluster's default into each VMI that it admits.
-	strategy := ptr.Deref(m.VMI.Spec.EvictionStrategy, kubevirtv1.EvictionStrategyNone)
+	strategy := evictionStrategy(m.VMI)
 	mustMigrate := strategy == kubevirtv1.EvictionStrategyLiveMigrate
 	mayMigrate := mustMigrate || strategy == kubevirtv1.EvictionStrategyLiveMigrateIfPossible
 	subject := g.nameOf(m) + " has the eviction strategy " + string(strategy)
@@ -39,6 +38,23 @@ func (g *Group) KubeVirtRefusal(m *Member, drained ...string) problem.Problem {
 	}
 }
 
+// evictionStrategy needs no default of the cluster, because KubeVirt copies that into each VMI that it admits.
+func evictionStrategy(vmi *kubevirtv1.VirtualMachineInstance) kubevirtv1.EvictionStrategy {
+	return ptr.Deref(vmi.Spec.EvictionStrategy, kubevirtv1.EvictionStrategyNone)
+}
+
+// StoppedByRefusedEviction returns a member that neither the guard nor a PDB can protect, or nil. Webhooks run side by side, so
+// KubeVirt's marks a VMI with the strategy External for evacuation whatever the others answer. Another controller, such as
+// Cluster API's KubeVirt provider, then stops it.
+func (g *Group) StoppedByRefusedEviction() *Member {
+	return g.First(func(m *Member) bool {
+		return m.VMIUID != "" && m.VMI != nil && evictionStrategy(m.VMI) == kubevirtv1.EvictionStrategyExternal
+	})
+}
+
+// IsProtectedByGuard reports whether the guard judges the members' evictions, and its refusal keeps them running.
+func (g *Group) IsProtectedByGuard() bool { return g.Guarded && g.StoppedByRefusedEviction() == nil }
+
 // CheckEvacuation is [Group.KubeVirtRefusal], unless the controller would delete the member's pod or VMI. KubeVirt is not
 // asked about a deletion.
 func (g *Group) CheckEvacuation(m *Member, drained ...string) problem.Problem {
@@ -48,7 +64,7 @@ func (g *Group) CheckEvacuation(m *Member, drained ...string) problem.Problem {
 	}
 	b := g.phaseBlocker(m)
 	isShutDown := b != nil && g.acceptsDowntime(b)
-	if m.Override != nil || g.PDBBlocks(m) || isShutDown {
+	if g.NeedsDeletion(m) || isShutDown {
 		return problem.None
 	}
 	return p

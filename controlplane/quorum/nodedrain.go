@@ -14,8 +14,17 @@ import (
 // EvacuationTaint is the default key of KubeVirt's drain taint, which asks a node's VMIs to leave. Harvester's upgrade sets it.
 const EvacuationTaint = "kubevirt.io/drain"
 
-// drainTaintKeys are those of a cordon, of a medik8s NodeMaintenance and of an evacuation. All have the effect NoSchedule.
-var drainTaintKeys = []string{corev1.TaintNodeUnschedulable, "medik8s.io/drain", EvacuationTaint}
+// drainTaintKeys are the taints that drain tools set in place of a cordon, or before it. All have the effect NoSchedule. Any
+// other taint may be permanent, and would let everybody who can reach the guard have the pods on that node deleted.
+var drainTaintKeys = []string{
+	corev1.TaintNodeUnschedulable,    // Kubernetes adds it to a cordoned node
+	EvacuationTaint,                  // KubeVirt 1.9, pkg/virt-config/configuration.go
+	"medik8s.io/drain",               // node-maintenance-operator 0.21, internal/controller/taint.go
+	"karpenter.sh/disrupted",         // Karpenter 1.16, pkg/apis/v1/taints.go
+	"karpenter.sh/rebooting",         // the same file
+	"karpenter.sh/disruption",        // Karpenter 0.37, pkg/apis/v1beta1/taints.go
+	"ToBeDeletedByClusterAutoscaler", // Cluster Autoscaler 1.37, pkg/utils/taints/taints.go
+}
 
 func isDrainTaint(t corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule && slices.Contains(drainTaintKeys, t.Key)
@@ -27,9 +36,17 @@ func IsDraining(node *corev1.Node) bool {
 	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
 }
 
-// HasMaintenanceTaint reports whether `kubectl uncordon` would leave the node closed.
-func HasMaintenanceTaint(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return isDrainTaint(t) && t.Key != corev1.TaintNodeUnschedulable })
+// DrainTaint returns the key of a drain taint that `kubectl uncordon` would leave on the node, or "". node may be nil.
+func DrainTaint(node *corev1.Node) string {
+	if node == nil {
+		return ""
+	}
+	for _, t := range node.Spec.Taints {
+		if isDrainTaint(t) && t.Key != corev1.TaintNodeUnschedulable {
+			return t.Key
+		}
+	}
+	return ""
 }
 
 // IsUnschedulable reports whether the node, which may be nil, has the mark that `kubectl cordon` sets.

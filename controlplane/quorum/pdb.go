@@ -40,7 +40,7 @@ func (o *Objects) checkPDBs(g *Group) {
 				"PodDisruptionBudget "+pdb.Name+" can never be met", fmt.Sprintf("set minAvailable to the integer %d", want))
 		}
 		keepsAllButOne := have != nil && have.IntValue() >= want
-		if keepsAllButOne && g.isProbedBy(selector) {
+		if keepsAllButOne && g.isProbedBy(selector) && g.StoppedByRefusedEviction() == nil {
 			g.HasProtectingPDB = true
 		}
 	}
@@ -124,6 +124,12 @@ func (g *Group) PDBBlocks(m *Member) bool {
 		required = max(required, g.MinAvailable()) // the controller may have raised it since it was read
 	}
 	return g.Managed && g.readyPodsBesides(m) < required
+}
+
+// NeedsDeletion reports whether the controller answers a drain by deleting the member's pod, once the member may go. An override
+// must work whatever refuses an eviction. Outside its namespaces, the controller may not delete pods.
+func (g *Group) NeedsDeletion(m *Member) bool {
+	return !g.OutOfScope && (m.Override != nil || g.PDBBlocks(m))
 }
 
 // IsPDBRaised reports whether the controller's PDB requires more members than it ordinarily does.

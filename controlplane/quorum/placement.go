@@ -99,8 +99,8 @@ func (nodes Nodes) describeMaintenance(name string) (state, remedy string) {
 	if maintenance := nodes[name].Annotations[markers.CordonedBy]; maintenance != "" {
 		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "`"
 	}
-	if HasMaintenanceTaint(nodes[name]) {
-		return "has the taint of a drain", whenDone + "end that maintenance"
+	if taint := DrainTaint(nodes[name]); taint != "" {
+		return "has the drain taint " + taint, whenDone + "end that drain or maintenance"
 	}
 	return "is cordoned", whenDone + "run `kubectl uncordon " + name + "`"
 }

@@ -54,10 +54,13 @@ func currentGuard(s *schedule, r request) func() bool {
 			drains.Groups = append(drains.Groups, g)
 		}
 	}
-	if admissions.Mark(drains.Groups); drains.Check(own, m).Exists() {
+	for _, g := range drains.Groups {
+		admissions.Mark(g, quorum.Eviction, s.Now())
+	}
+	if drains.Check(own, m).Exists() {
 		return nil
 	}
-	admissions[r.vmi] = s.Now()
+	admissions.Add(r.vmi, quorum.Eviction, s.Now())
 	return func() bool {
 		if s.lease != lease {
 			return false
@@ -72,11 +75,11 @@ func currentGuard(s *schedule, r request) func() bool {
 func releasedGuard(s *schedule, r request) func() bool {
 	g, _ := s.Watch(r.plane)
 	admissions := s.remembered[r.replica].Current(s.Now())
-	admissions.Mark([]*quorum.Group{g})
+	admissions.Mark(g, quorum.Eviction, s.Now())
 	if m := memberOf(g, r.vmi); m == nil || !g.PhasesAllow(m) {
 		return nil
 	}
-	admissions[r.vmi] = s.Now()
+	admissions.Add(r.vmi, quorum.Eviction, s.Now())
 	s.remembered[r.replica] = admissions
 	return func() bool { return true }
 }

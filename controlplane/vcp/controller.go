@@ -238,10 +238,12 @@ func (s *scope) reconcile(ctx context.Context) error {
 	if until := s.group.Until(); !until.IsZero() {
 		s.requeueIn(until.Sub(s.now))
 	}
+	// The protection comes before every step that can be slow, because a drain may run and the controller be lost at any moment.
+	protectionErr := errors.Join(s.reconcilePDB(ctx), s.relabelPods(ctx))
 	userDataErr := s.checkUserData(ctx) // the rollout needs the result
 	s.rollout = s.newRollout()
 	next, roomErr := s.nextStep(ctx)
-	err := errors.Join(s.applyChanges(ctx, &next), userDataErr, roomErr, s.failedMoves())
+	err := errors.Join(s.invalid, protectionErr, s.applyChanges(ctx, &next), userDataErr, roomErr, s.failedMoves())
 	if !isConflict(err) { // like the status, the list must not come from stale objects
 		err = errors.Join(err, s.recordUsedMembers(ctx))
 	}
@@ -251,9 +253,8 @@ func (s *scope) reconcile(ctx context.Context) error {
 // applyChanges runs every part and joins their errors. The parts are independent: a VM that cannot be created must not
 // delay the revocation of a password, for example. The order decides which failure the status shows.
 func (s *scope) applyChanges(ctx context.Context, next *step) error {
-	// The PDB is urgent, because the controller may be lost at any moment. The disks are recorded before a step deletes a VM,
-	// which is evidence about them.
-	err := errors.Join(s.invalid, s.reconcilePDB(ctx), s.relabelPods(ctx), s.recordDisks(ctx))
+	// The disks are recorded before a step deletes a VM, which is evidence about them.
+	err := s.recordDisks(ctx)
 	if next.verb == create { // a VM gets the class only if it exists, and is created without it otherwise
 		err = errors.Join(err, s.ensurePriorityClass(ctx))
 	}

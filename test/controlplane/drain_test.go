@@ -55,10 +55,14 @@ func (e *env) causeDeadlock(east, west plane) (evicted, crashed string) {
 	return evicted, crashed
 }
 
-// taintLikeNodeMaintenance returns a function that removes the taint.
 func (e *env) taintLikeNodeMaintenance(host string) (untaint func()) {
-	e.kubectl("taint", "node", host, "medik8s.io/drain:NoSchedule").succeeds()
-	untaint = sync.OnceFunc(func() { e.kubectl("taint", "node", host, "medik8s.io/drain:NoSchedule-").succeeds() })
+	return e.taint(host, "medik8s.io/drain")
+}
+
+// taint returns a function that removes the taint.
+func (e *env) taint(host, key string) (untaint func()) {
+	e.kubectl("taint", "node", host, key+":NoSchedule").succeeds()
+	untaint = sync.OnceFunc(func() { e.kubectl("taint", "node", host, key+":NoSchedule-").succeeds() })
 	e.Cleanup(untaint)
 	return untaint
 }

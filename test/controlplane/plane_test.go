@@ -120,7 +120,11 @@ func (e *env) evict(member string, dryRun ...string) error {
 	var pods corev1.PodList
 	e.list(&pods, client.MatchingLabels{kubevirtv1.CreatedByLabel: string(e.vmi(member).UID)})
 	require.Len(e, pods.Items, 1)
-	eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: pods.Items[0].Name}, DeleteOptions: &metav1.DeleteOptions{DryRun: dryRun}}
+	return e.evictPod(&pods.Items[0], dryRun...)
+}
+
+func (e *env) evictPod(pod *corev1.Pod, dryRun ...string) error {
+	eviction := &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: pod.Name}, DeleteOptions: &metav1.DeleteOptions{DryRun: dryRun}}
 	request := kubernetes.NewForConfigOrDie(e.lab.Config).CoreV1().RESTClient().Post().Namespace(e.namespace).Resource("pods").Name(eviction.Name)
 	return request.SubResource("eviction").MaxRetries(0).Body(eviction).Do(e.ctx()).Error()
 }

@@ -127,7 +127,7 @@ func drainBlockers(cluster *maintenance.Cluster, nodes []string, guardReachable 
 		blockers = append(blockers, refusalsOn(cluster, nodes, raisedPDBDenial)...)
 	}
 	for _, g := range cluster.Groups {
-		if g.HasProtectingPDB || g.Guarded && ptr.Deref(guardReachable, false) {
+		if g.HasProtectingPDB || g.IsProtectedByGuard() && ptr.Deref(guardReachable, false) {
 			continue
 		}
 		for _, node := range nodes {

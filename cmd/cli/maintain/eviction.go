@@ -86,7 +86,7 @@ func (t *evictionTrial) try(ctx context.Context, a *attempt) error {
 
 // stopsDrain reports whether a real drain would get the same denial, and keep getting it.
 func (t *evictionTrial) stopsDrain(denial string, g *quorum.Group, m *quorum.Member) bool {
-	guardDeletesPod := t.guardReachable && (m.Override != nil || g.PDBBlocks(m))
+	guardDeletesPod := t.guardReachable && g.NeedsDeletion(m)
 	if guardDeletesPod && strings.Contains(denial, "is not live-migratable") { // KubeVirt is not asked about a deletion
 		return false
 	}

@@ -88,7 +88,7 @@ func TestOverridePromisesOnlyWhatTheGuardThenAdmits(t *testing.T) {
 		node := fixture.Node(1)
 		require.NoError(t, c.Client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
 		gate := eviction.Gate{Client: c.Client, Now: c.Now}
-		decision, err := gate.Check(t.Context(), client.ObjectKeyFromObject(o.Plane), o.VMIs[1].UID)
+		decision, err := gate.Check(t.Context(), eviction.Request{Plane: client.ObjectKeyFromObject(o.Plane), Pod: &o.Launchers[1]})
 		require.NoError(t, err)
 		require.Equal(t, decision.Blocker == "", strings.Contains(out.String(), "prod-1 can now be evicted"), name)
 	}

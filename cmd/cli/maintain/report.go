@@ -80,9 +80,11 @@ type Member struct {
 
 // Node is a node of the hosting cluster.
 type Node struct {
-	Name     string `json:"name"`
-	Ready    bool   `json:"ready"`
-	Cordoned bool   `json:"cordoned"`
+	Name  string `json:"name"`
+	Ready bool   `json:"ready"`
+	// Cordoned is also true if it has only DrainTaint, the taint of a tool that drains it.
+	Cordoned   bool   `json:"cordoned"`
+	DrainTaint string `json:"drainTaint,omitempty"`
 	// CordonedBy is the HostMaintenance that cordoned it.
 	CordonedBy string `json:"cordonedBy,omitempty"`
 	// Members are NAMESPACE/NAME.
@@ -217,7 +219,7 @@ func (c runner) printNodes(nodes []Node) {
 	for _, n := range nodes {
 		var cordonedBy string
 		if n.Cordoned {
-			cordonedBy = cmp.Or(n.CordonedBy, "another client")
+			cordonedBy = cmp.Or(n.CordonedBy, n.DrainTaint, "another client")
 		}
 		members := fmt.Sprint(len(n.Members))
 		if c.wide {

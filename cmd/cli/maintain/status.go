@@ -290,7 +290,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 			PodDisruptionBudgets: known(g.PDBs), Guarded: new(false), DisruptionAllowed: new(!blocker.Exists()),
 			DrainBlocker: blocker.String(), DrainCause: blocker.Cause, blocker: blocker, EtcdVerified: g.Unverified == "",
 		}
-		if g.Guarded {
+		if g.IsProtectedByGuard() {
 			p.Guarded = guardReachable
 		}
 		for _, m := range g.Members {
@@ -327,6 +327,7 @@ func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.
 	n.SafeToDrain = len(n.Blockers) == 0
 	if n.Cordoned = cluster.Nodes.Draining(name); n.Cordoned {
 		n.CordonedBy = cluster.Nodes[name].Annotations[markers.CordonedBy]
+		n.DrainTaint = quorum.DrainTaint(cluster.Nodes[name])
 	}
 	for _, g := range cluster.Groups {
 		for _, m := range g.On(name) {
