@@ -141,7 +141,8 @@ func (a *administrator) addSlowWebhook(args []string) {
 	a.removeSlowWebhook(args)
 	delay, err := time.ParseDuration(args[2])
 	require.NoError(a, err)
-	webhook := harness.SlowWebhook{Delay: delay, Namespace: a.namespaces[args[0]], Deletions: args[1] != "evictions", Evictions: args[1] != "deletions"}
+	webhook := harness.SlowWebhook{Delay: delay, Namespace: a.namespaces[args[0]]}
+	webhook.Deletions, webhook.Evictions = args[1] != "evictions", args[1] != "deletions"
 	a.slowWebhooks[args[0]] = webhook.Install(a, a.Lab)
 }
 

@@ -176,7 +176,8 @@ func (a *administrator) applyVCP(args []string) {
 	  rootDisk: {size: %s, source: %s}, terminationGracePeriodSeconds: 3, acceptedRules: %s,
 	  health: {stabilization: %s, restartAfter: %s, startTimeout: 10s, target: %s}, bmc: {url: %q}, template: {metadata: {annotations: %s}}}`,
 		s.replicas, s.memory, s.start, s.protected, s.deletionPolicy, s.allowDowntime,
-		s.disk, s.network, antiAffinity, tolerations, s.size, source, acceptedRules, s.stabilization, restartAfter, target, a.bmc, guestAnnotations)
+		s.disk, s.network, antiAffinity, tolerations, s.size, source, acceptedRules,
+		s.stabilization, restartAfter, target, a.bmc, guestAnnotations)
 	if !a.patch(memberRef(kindVCP, plane), "{%s}", text) {
 		a.create(kindVCP, plane, a.manifest("{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, metadata: {name: %s}, %s}", plane, text))
 	}

@@ -71,7 +71,11 @@ func (a *administrator) evictBesideBlank(args []string) {
 			return
 		}
 		err := a.evictOneOf([]*snapshot{pod})
-		if a.accepted(err) || !slices.Contains(blank, memberInMessage.FindString(err.Error())) && !strings.Contains(err.Error(), "disruption budget") {
+		if a.accepted(err) {
+			return
+		}
+		namesBlank := slices.Contains(blank, memberInMessage.FindString(err.Error()))
+		if !namesBlank && !strings.Contains(err.Error(), "disruption budget") {
 			return
 		}
 		if attempt == promiseAttempts {

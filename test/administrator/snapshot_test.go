@@ -125,9 +125,10 @@ func newSnapshot(r ref, o *manifest) *snapshot {
 }
 
 func isDraining(node *manifest) bool {
-	return field[bool](node.Object, "spec.unschedulable") || slices.ContainsFunc(items(node.Object, "spec.taints"), func(taint map[string]any) bool {
+	isDrainTaint := func(taint map[string]any) bool {
 		return taint["effect"] == "NoSchedule" && slices.Contains(drainTaints, field[string](taint, "key"))
-	})
+	}
+	return field[bool](node.Object, "spec.unschedulable") || slices.ContainsFunc(items(node.Object, "spec.taints"), isDrainTaint)
 }
 
 func (s *snapshot) describeVCP(o *manifest) {
