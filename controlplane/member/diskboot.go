@@ -42,6 +42,13 @@ func (a *assessment) applyDoubt() {
 	}
 }
 
+// setDiskNotBooted also applies after a timeout. Without the start of the installation, no VMI counts as the first.
+func (a *assessment) setDiskNotBooted() {
+	if root := a.root(); root != nil && a.isManaged() && a.VM != nil && a.isRunning() {
+		a.DiskNotBooted = a.diskBoot(root.current.Since) == bootorder.DiskNotBooted
+	}
+}
+
 // MayBeFirstInstallation reports whether Data is FirstInstallation, or becomes that again if the serial console log shows an
 // installer.
 func (e *Evidence) MayBeFirstInstallation() bool {

@@ -39,6 +39,9 @@ type Evidence struct {
 	Since, Until time.Time
 	// Installed is true if the member has been healthy on its root disk.
 	Installed bool
+	// DiskNotBooted is true if its running guest is known not to be a system on its disks, whatever Data says: it is an
+	// installer, or the firmware on disks that were blank.
+	DiskNotBooted bool
 	// Disks are those that it runs on, or else those that it would start with. There are none if the claims are unknown.
 	Disks []Disk
 	// Previous is the member's last status, as far as it describes these disks.
@@ -90,6 +93,7 @@ func Assess(o *Objects, now time.Time) *Evidence {
 	a.applyConsent()
 	a.setInstalled()
 	a.applyDoubt()
+	a.setDiskNotBooted()
 	if !a.isPlain() && a.Data != v1alpha1.DataBlank {
 		a.DataReason = record.MemberDataReason(a.hasRun())
 	}
@@ -153,6 +157,9 @@ func (a *assessment) currentRecord(d *Disk) Record {
 	if a.VM != nil {
 		vouching = append(vouching, a.VM.UID)
 	}
+	if r.State == Used {
+		return Record{State: Used, Since: r.Since}
+	}
 	if r.State != Blank && r.State != Installing || !slices.Contains(vouching, r.For) {
 		return Record{State: Used}
 	}
@@ -165,18 +172,24 @@ func (a *assessment) currentRecord(d *Disk) Record {
 		}
 		r.State, r.Since = Installing, a.VMI.CreationTimestamp.UTC()
 	}
-	if r.State == Installing && a.hasInstallationEnded(r) {
-		return Record{State: Used}
+	if r.State == Installing {
+		return a.continueInstallation(r)
 	}
 	return r
 }
 
-// hasInstallationEnded reports whether the first installation has timed out, or has led to a boot from the disk.
-func (a *assessment) hasInstallationEnded(r Record) bool {
-	if a.awaitsFirstNode(r) {
-		return false
+// continueInstallation returns r until the first installation has led to a boot from the disk, or has timed out.
+func (a *assessment) continueInstallation(r Record) Record {
+	switch {
+	case a.awaitsFirstNode(r):
+		return r
+	case a.diskBoot(r.Since) == bootorder.DiskBooted:
+		return Record{State: Used}
+	case !a.now.Before(a.installDeadline(r)):
+		return Record{State: Used, Since: r.Since}
+	default:
+		return r
 	}
-	return !a.now.Before(a.installDeadline(r)) || a.diskBoot(r.Since) == bootorder.DiskBooted
 }
 
 func (a *assessment) installDeadline(r Record) time.Time {

@@ -76,7 +76,7 @@ func TestOnlyEvidenceMakesADiskBlank(t *testing.T) {
 		"never started":                       {blank, nil, v1alpha1.DataBlank, ""},
 		"first guest":                         {blank, []edit{runs}, v1alpha1.DataFirstInstallation, installing},
 		"stopped during the installation":     {installing, []edit{hasRun}, v1alpha1.DataFirstInstallation, ""},
-		"installation timed out":              {installing, []edit{runs, timedOut}, v1alpha1.DataUsed, used},
+		"installation timed out":              {installing, []edit{runs, timedOut}, v1alpha1.DataUsed, `{"v":1,"state":"Used","since":"2026-01-01T00:00:00Z"}`},
 		"ran while the controller was down":   {blank, []edit{hasRun}, v1alpha1.DataUsed, used},
 		"first installer":                     {blank, []edit{runs, recorded(`"vmi":"cp1-prod-0-instance","image":"Started"`)}, v1alpha1.DataFirstInstallation, installing},
 		"guest after an unwatched installer":  {blank, []edit{runs, recorded(`"vmi":"earlier"`)}, v1alpha1.DataUsed, used},

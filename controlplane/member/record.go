@@ -27,7 +27,8 @@ type Record struct {
 	// has run while the controller was down. Before there is a VM it is the control plane, and after the deletion of one
 	// that never ran it is the claim. A restore changes all these UIDs, so a copy never counts as blank.
 	For types.UID `json:"for,omitempty"`
-	// Since is when the state Installing began.
+	// Since is when the state Installing began. The state Used keeps it if the installation has timed out without a boot
+	// from the disk.
 	Since time.Time `json:"since,omitzero"`
 	// Volume is the PersistentVolume that the states Used and Installed describe.
 	Volume string `json:"volume,omitempty"`
@@ -103,8 +104,10 @@ func (e *Evidence) NextRecord(d *Disk, leaving bool) string {
 	case d.Unpopulated && next.State == Blank && !leaving: // also if the member is installed on its other disks
 	case e.Installed && d.isRoot:
 		next = Record{State: Installed, Volume: d.Claim.Spec.VolumeName}
-	case e.Installed, next.isUsed():
+	case e.Installed:
 		next = Record{State: Used, Volume: d.Claim.Spec.VolumeName}
+	case next.isUsed():
+		next = Record{State: Used, Volume: d.Claim.Spec.VolumeName, Since: next.Since}
 	case leaving && e.isStillBlank(next):
 		next = Record{State: Blank, For: d.Claim.UID}
 	}

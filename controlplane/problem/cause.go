@@ -16,7 +16,7 @@ const (
 	Pending Cause = "Pending"
 	// Stopping means that the member is shutting down.
 	Stopping Cause = "Stopping"
-	// Evicting means that an eviction of the member has just been allowed, so it is about to shut down.
+	// Evicting means that an eviction or deletion of the member's pod has been allowed, so it is about to shut down.
 	Evicting Cause = "Evicting"
 	// NodeLost means that the member's node is not ready. The guest may still be running there.
 	NodeLost Cause = "NodeLost"
@@ -102,6 +102,12 @@ const (
 	// TargetNotConnected means that the control plane is installed, but nothing checks its etcd. Run
 	// `kubevirt-redfish connect`, or add `etcd-health` to `spec.acceptedRules`.
 	TargetNotConnected Cause = "TargetNotConnected"
+	// TargetConnectionLimited means that the connection lacks permissions that the checks of etcd need, because an old
+	// release has made it. Run `kubevirt-redfish connect` again.
+	TargetConnectionLimited Cause = "TargetConnectionLimited"
+	// TargetShowsNoEtcd means that the target cluster is connected, but would not show a member's failed etcd. To rely on
+	// the checks of its API server and Nodes, add `etcd-health` to `spec.acceptedRules`.
+	TargetShowsNoEtcd Cause = "TargetShowsNoEtcd"
 	// TargetOutOfScope means that the controller does not check the target cluster, because it does not manage this
 	// namespace. Add the namespace to the chart value `managedNamespaces`.
 	TargetOutOfScope Cause = "TargetOutOfScope"
@@ -232,8 +238,8 @@ const (
 	// ExternalEviction means that KubeVirt refuses the member's eviction, because its eviction strategy is `External`. A
 	// drain ends only if another controller stops the VM. A HostMaintenance warns of this, and waits for that controller.
 	ExternalEviction Cause = "ExternalEviction"
-	// AwaitingTurn means that another member on the same cordoned node cannot be evicted. The drain could not finish
-	// anyway, so this member keeps running.
+	// AwaitingTurn means that another member on the node that is being drained cannot be evicted. The drain could not
+	// finish anyway, so this member keeps running.
 	AwaitingTurn Cause = "AwaitingTurn"
 	// StartedDuringDrain means that another member has started on the node during its drain. The controller evicts that
 	// one first.
@@ -263,9 +269,11 @@ const (
 
 // A rollout waits.
 const (
-	// OwnNodeCordoned means that the member's node is cordoned. The rollout leaves the restart to the drain of that node.
+	// OwnNodeCordoned means that the member's node is cordoned, or tainted for a drain. The rollout leaves the restart to
+	// the drain of that node.
 	OwnNodeCordoned Cause = "OwnNodeCordoned"
-	// PeerNodeCordoned means that another member's node is cordoned. The rollout lets that maintenance finish first.
+	// PeerNodeCordoned means that another member's node is cordoned, or tainted for a drain. The rollout lets that
+	// maintenance finish first.
 	PeerNodeCordoned Cause = "PeerNodeCordoned"
 	// PodNotFound means that the member's launcher pod was not found, so there is nothing to evict.
 	PodNotFound Cause = "PodNotFound"

@@ -80,7 +80,7 @@ func (g *Group) restartBlocker(m *Member) *blocker {
 
 // etcdBlocker applies if etcd may have no voter to spare, although the members' phases say that it has.
 func (g *Group) etcdBlocker(m *Member) *blocker {
-	return cmp.Or(g.replacementBlocker(m), g.connectionBlocker(m), g.voterBlocker(m))
+	return cmp.Or(g.replacementBlocker(m), g.voterBlocker(m), g.connectionBlocker(m))
 }
 
 // PhasesAllow reports whether the members' phases let m be taken down. The model checkers prove this part of the rule on
@@ -109,6 +109,10 @@ func (g *Group) phaseBlocker(m *Member) *blocker {
 // tolerates reports whether the state of other lets m be taken down.
 func (g *Group) tolerates(m, other *Member) bool {
 	if other.Phase == v1alpha1.MemberLeaving {
+		return true
+	}
+	// It has no vote to be missed. Otherwise a scale-up that nobody finishes would hold the drains of all its nodes.
+	if other.Unjoined && g.isJoinedRedundant() {
 		return true
 	}
 	// An update in the target cluster does not protect a member that is certainly down, because it may be waiting for

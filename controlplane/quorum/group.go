@@ -28,7 +28,7 @@ type Group struct {
 	Target *v1alpha1.Target
 	// Unverified is why the members' health says nothing about etcd, or "".
 	Unverified string
-	// ConnectionProblem holds drains and rollouts back until the target cluster is connected.
+	// ConnectionProblem holds drains and rollouts back until the target cluster shows whether etcd can spare a member.
 	ConnectionProblem problem.Problem
 	// Failover is the stored FailoverReady condition, or nil.
 	Failover *metav1.Condition
@@ -166,10 +166,10 @@ func (g *Group) tally() record.Tally {
 	return t
 }
 
-// IsInstalled reports whether there should be a target cluster by now. Stalled members count, because guests without an
-// agent stay in that phase until it is connected.
+// IsInstalled reports whether there should be a target cluster by now. A stalled member counts, unless it has not
+// booted its disk.
 func (g *Group) IsInstalled() bool {
-	return g.Count(func(m *Member) bool { return m.Installed || m.Phase == v1alpha1.MemberStalled }) >= g.Quorum()
+	return g.Count(func(m *Member) bool { return m.Installed || m.mayRunUnverifiedEtcd() }) >= g.Quorum()
 }
 
 // CountedPhase returns the phase by which the member counts towards quorum.

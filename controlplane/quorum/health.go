@@ -123,9 +123,9 @@ func (g *Group) unverified() string {
 		return "etcd is not verified: " + outOfScope
 	case !g.isConnected():
 		return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
-	case g.hasVerdict(func(v Verdict) bool { return v.Limited }):
+	case g.isConnectionLimited():
 		return "etcd is not verified: the connection lacks permissions in the target cluster; run `kubevirt-redfish connect` again"
-	case g.hasVerdict(func(v Verdict) bool { return v.NodesOnly }):
+	case g.showsOnlyNodes():
 		return "etcd is not verified: the target cluster does not show the health of etcd, so only its API server and nodes are checked"
 	case !g.hasVerdict(func(v Verdict) bool { return !v.Unknown }):
 		return "etcd is not verified: the target cluster has not answered the last check"

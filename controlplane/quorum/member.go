@@ -48,6 +48,8 @@ type Member struct {
 	// Failing is true if the target cluster reports a problem with this VMI, or it is not ready during a migration.
 	// Unknown is true if the only problem is that the target cluster cannot be queried, or its answer is inconclusive.
 	Failing, Unknown bool
+	// Unjoined is true if it is off and known never to have joined etcd, as after a scale-up.
+	Unjoined bool
 	// Updating is why the target cluster may be about to take it down itself, or "".
 	Updating string
 	// Evicting is true from the admission of its eviction until that shows in its objects.
@@ -71,6 +73,8 @@ type Member struct {
 
 	// inTransit is true if the member is on its way back, although its phase alone does not say so.
 	inTransit bool
+	// awaitsRollout is true if the controller is to restart this VMI as soon as it may.
+	awaitsRollout bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
 	// isNodeDraining is [IsDraining] for its node.

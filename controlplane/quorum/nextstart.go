@@ -91,12 +91,11 @@ func (o *Objects) checkNextDisks(m *Member) problem.Problem {
 			return problem.New(problem.NextDiskMissing, detail, o.diskRemedy(m))
 		}
 	}
-	isRollingOut := o.Controls(m) && vmpolicy.Revision(m.VM) != m.VMI.Annotations[markers.Revision]
 	for _, d := range m.Evidence.Disks {
 		isKept := slices.ContainsFunc(next, func(other member.Disk) bool { return other.ClaimName == d.ClaimName })
 		isSwapped := slices.ContainsFunc(next, func(other member.Disk) bool { return other.Name == d.Name })
 		// A rollout removes a disk only after a confirmation.
-		isConfirmed := isRollingOut && !isSwapped
+		isConfirmed := o.hasNewTemplate(m) && !isSwapped
 		if !isKept && !isConfirmed {
 			return problem.New(problem.DiskRemoved, "its VM no longer has the PersistentVolumeClaim "+d.ClaimName,
 				"put it back into the VM, unless you mean to restart the VM yourself without it")

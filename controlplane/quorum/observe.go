@@ -71,6 +71,7 @@ func Observe(o *Objects, now time.Time) *Group {
 		o.setVolumeAffinity(m)
 		o.setHealth(g, m, timing)
 		m.RestartProblem = o.checkNextStart(g, m)
+		m.awaitsRollout = o.awaitsRollout(m)
 		m.Override = g.overrideOn(o.Nodes[m.Node], now)
 		if m.Override != nil {
 			m.Until = sooner(m.Until, m.Override.Until)
@@ -108,6 +109,7 @@ func (o *Objects) setHealth(g *Group, m *Member, timing Timing) {
 		m.Unschedulable = false
 		m.HealthProblem = problem.None
 	}
+	m.Unjoined = o.isUnjoined(m, verdict)
 	g.setHungSince(m)
 	o.checkTransit(g, m, timing.Start)
 }

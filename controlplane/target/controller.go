@@ -148,7 +148,7 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 	if p.err == nil {
 		previous, _ := stored.(sightings)
 		p.liveness = livenessCheck{previous: previous, current: sightings{}, start: start, end: p.time}
-		p.results = p.state.judge(p.machines, group.Quorum(), p.liveness.observe)
+		p.results = p.state.judge(p.machines, group.JoinedQuorum(), p.liveness.observe)
 		p.otherNodes = p.state.judgeOtherNodes(group.Name, countedMachinesOf(group), p.liveness.observe)
 		r.sightings.Store(plane, p.liveness.current)
 	}

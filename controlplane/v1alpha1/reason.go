@@ -203,7 +203,7 @@ const (
 	// ReasonMemberMigrating, with status True, means that an installed member is being live-migrated.
 	ReasonMemberMigrating = "MemberMigrating"
 	// ReasonMemberStopping, with status True, means that an installed member is shutting down on a node that is not
-	// cordoned.
+	// being drained.
 	ReasonMemberStopping = "MemberStopping"
 	// ReasonMemberLost, with status True, means that an installed member is on a node that is not ready.
 	ReasonMemberLost = "MemberLost"
@@ -215,7 +215,7 @@ const (
 	// ReasonNoMemberBlocked, with status True, means that you could drain the node of any one member now.
 	ReasonNoMemberBlocked = "NoMemberBlocked"
 	// ReasonMemberRestarting, with status False, means that a drain would wait for a member that is expected back: it is
-	// stopping, starting or migrating within its time limit, or it waits for a cordoned node.
+	// stopping, starting or migrating within its time limit, or it waits for a node that is being drained.
 	ReasonMemberRestarting = "MemberRestarting"
 	// ReasonMemberInstalling, with status False, means that a drain would wait for a member's installation, for at most
 	// `health.installTimeout`.
@@ -226,6 +226,9 @@ const (
 	// ReasonTargetClusterNotConnected, with status False, means that the control plane is installed, but nothing shows
 	// whether etcd can spare a member. Run `kubevirt-redfish connect`, or add `etcd-health` to `spec.acceptedRules`.
 	ReasonTargetClusterNotConnected = "TargetClusterNotConnected"
+	// ReasonNoEvidenceAboutEtcd, with status False, means that the target cluster is connected, but does not show whether
+	// etcd can spare a member. The message says why, and what to do.
+	ReasonNoEvidenceAboutEtcd = "NoEvidenceAboutEtcd"
 	// ReasonTargetClusterUpdating, with status False, means that the target cluster may be about to take a member down
 	// itself, because it is updating that member or has cordoned its Node.
 	ReasonTargetClusterUpdating = "TargetClusterUpdating"
@@ -322,7 +325,8 @@ const (
 	// that is neither a member nor an etcd voter.
 	ReasonEtcdVerified = "EtcdVerified"
 	// ReasonAwaitingInstallation, with status False, means that there is no target cluster to connect yet, because too
-	// few members are installed. A stalled member counts as installed here, since it may only lack a guest agent.
+	// few members are installed. A stalled member that may have booted its disk counts as installed here, since it may only
+	// lack a guest agent.
 	ReasonAwaitingInstallation = "AwaitingInstallation"
 	// ReasonEtcdNotVerified, with status False, means that a failed etcd could go unnoticed. The target cluster is not
 	// connected, does not answer or shows only its Nodes, or the connection lacks a permission. The message says which.

@@ -153,7 +153,7 @@ type VirtualizedControlPlaneSpec struct {
 	// AllowDowntime lets drains and rollouts take down a control plane that has a single member.
 	AllowDowntime bool `json:"allowDowntime,omitempty"`
 	// AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that lint and the Compliant condition ignore.
-	// With etcd-health, drains and rollouts go on although the target cluster is not connected, and can then end etcd's quorum.
+	// With etcd-health, drains and rollouts go on although etcd is not verified, and can then end its quorum.
 	// +listType=set
 	// +kubebuilder:validation:items:Enum=members;disruption-budget;shared-host;shared-disk-host;live-migration;eviction-strategy;run-strategy;template-labels;readiness-probe;anti-affinity;firmware;mac-address;pinned-disk;termination-grace-period;priority-class;cpu-overcommit;etcd-health;descheduler
 	AcceptedRules []string `json:"acceptedRules,omitempty"`

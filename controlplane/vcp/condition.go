@@ -107,7 +107,7 @@ func (s *scope) describeWait(m *quorum.Member) string {
 	if host := s.Nodes.WithDisksOf(m); host != "" {
 		return m.Name + " is waiting for " + host + ", which has its disks; replace the member before you retire that node"
 	}
-	return m.Name + " is waiting for a cordoned node, which is expected without a spare node"
+	return m.Name + " is waiting for a node under maintenance, which is expected without a spare node"
 }
 
 // placementAdvice returns what is known about an unschedulable member beyond the scheduler's message.

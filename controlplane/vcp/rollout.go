@@ -252,7 +252,7 @@ func (r *rollout) checkUpdate(c candidate) problem.Problem {
 		}
 		return r.checkCanary(c)
 	}
-	blocker := r.group.CheckRestart(c.Member)
+	blocker := r.group.CheckRollout(c.Member)
 	// It gets the template, and the user restarts it.
 	if r.needsDowntime() {
 		blocker = c.RestartProblem

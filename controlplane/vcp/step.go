@@ -50,12 +50,13 @@ func (s *scope) newCandidate(m *quorum.Member) candidate {
 // checkRollout returns why the rollout should not restart the member, although quorum may allow that.
 func (s *scope) checkRollout(m *quorum.Member) problem.Problem {
 	if s.Nodes.Draining(m.Node) {
-		return problem.New(problem.OwnNodeCordoned, "its node is cordoned", "drain "+m.Node+", which restarts the member")
+		return problem.New(problem.OwnNodeCordoned, "its node is cordoned or tainted for a drain", "drain "+m.Node+", which restarts the member")
 	}
 	// Drains go first: the restart of a healthy member could make two of them wait for each other.
 	drained := s.group.First(func(other *quorum.Member) bool { return s.Nodes.Draining(other.Node) })
 	if drained != nil && m.Healthy() {
-		return problem.New(problem.PeerNodeCordoned, "the node of "+drained.Name+" is cordoned", "finish the maintenance of "+drained.Node)
+		detail := "the node of " + drained.Name + " is cordoned or tainted for a drain"
+		return problem.New(problem.PeerNodeCordoned, detail, "finish the maintenance of "+drained.Node)
 	}
 	if m.Pod == nil {
 		return problem.New(problem.PodNotFound, "its launcher pod was not found", "see the Events of its VMI")

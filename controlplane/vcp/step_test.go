@@ -260,7 +260,7 @@ func TestRolloutLeavesTheTurnToADrain(t *testing.T) {
 	require.NoError(t, s.client.Patch(t.Context(), node, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"unschedulable": true}}`))))
 	s.changeSpec(moreCPUs)
 	require.Empty(t, s.updated())
-	require.Equal(t, "prod-0 is waiting: the node of prod-2 is cordoned; finish the maintenance of host-2", s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"))
+	require.Equal(t, "prod-0 is waiting: the node of prod-2 is cordoned or tainted for a drain; finish the maintenance of host-2", s.requireCondition(v1alpha1.Progressing, "True", "RollingOut"))
 }
 
 func TestSingleMemberIsRestartedOnlyWithAllowDowntime(t *testing.T) {
