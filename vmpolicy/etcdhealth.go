@@ -2,6 +2,7 @@ package vmpolicy
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,26 +19,43 @@ func (p *controlPlane) checkEtcdHealth() []problem {
 		return s.ReadinessProbe == nil || s.ReadinessProbe.Exec == nil
 	})
 	const reason = "etcd is not verified: a member counts as healthy while its etcd is down, so a drain can break quorum."
-	connect := "once the cluster is installed, run: kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"
-	waitsForConnection := len(p.members) > 1 && slices.ContainsFunc(p.members, func(m *member) bool { return isManaged(m.vm) })
+	connect := "kubevirt-redfish connect " + p.name + " -n " + p.namespace + " --target-kubeconfig FILE"
+	holdsDrains := len(p.members) > 1 && slices.ContainsFunc(p.members, func(m *member) bool { return isManaged(m.vm) })
+	const held = "etcd is not verified: drains and rollouts wait for that, or can break quorum if spec.acceptedRules has this rule."
+	isLimited := slices.ContainsFunc(p.members, func(m *member) bool { return m.verdict().Limited })
+	showsOnlyNodes := slices.ContainsFunc(p.members, func(m *member) bool { return m.verdict().NodesOnly })
 	switch {
-	case waitsForConnection && !p.isConnected():
-		return []problem{{RuleEtcdHealth, "etcd is not verified: drains and rollouts wait for that, or can break quorum if spec.acceptedRules has this rule.", connect}}
+	case holdsDrains && !p.isConnected():
+		return []problem{{RuleEtcdHealth, held, "once the cluster is installed, run: " + connect}}
+	case holdsDrains && isLimited:
+		return []problem{{RuleEtcdHealth, held, "the connection lacks permissions in the target cluster, so run: " + connect}}
+	case holdsDrains && showsOnlyNodes:
+		return []problem{{RuleEtcdHealth, held, "the target cluster shows only its nodes, so add this rule to spec.acceptedRules to rely on those"}}
 	case unprobed == nil:
 		return nil
 	case !p.isConnected():
-		return []problem{{RuleEtcdHealth, reason, connect}}
-	case slices.ContainsFunc(p.members, func(m *member) bool { return m.verdict().NodesOnly }):
+		return []problem{{RuleEtcdHealth, reason, "once the cluster is installed, run: " + connect}}
+	case showsOnlyNodes:
 		return []problem{{RuleEtcdHealth, reason, "the target cluster shows only its nodes, so check etcd with an exec readiness probe, or accept this rule"}}
 	default:
 		return nil
 	}
 }
 
+// AcceptCommand returns the command that adds a rule to the control plane's spec.acceptedRules, and keeps those that it has.
+func AcceptCommand(plane *v1alpha1.VirtualizedControlPlane, rule Rule) string {
+	change := fmt.Sprintf(`"path":"/spec/acceptedRules/-","value":%q`, rule)
+	if len(plane.Spec.AcceptedRules) == 0 { // a JSON patch cannot append to a list that does not exist
+		change = fmt.Sprintf(`"path":"/spec/acceptedRules","value":[%q]`, rule)
+	}
+	return fmt.Sprintf(`kubectl patch vcp %s -n %s --type json -p '[{"op":"add",%s}]'`, plane.Name, plane.Namespace, change)
+}
+
 // verdict is the part of a quorum.Verdict that the rules need.
 type verdict struct {
 	NotConnected bool `json:"notConnected"`
 	NodesOnly    bool `json:"nodesOnly"`
+	Limited      bool `json:"limited"`
 }
 
 // verdict returns the zero value if the VM has none.

@@ -28,7 +28,8 @@ func (a *audit) checkEvictionStrategy(_ *controlPlane, _ *member, spec *kubevirt
 	case kubevirtv1.EvictionStrategyLiveMigrateIfPossible:
 		reason = "Eviction strategy LiveMigrateIfPossible can live-migrate the member, which is unsupported for control planes."
 	case kubevirtv1.EvictionStrategyExternal:
-		reason = "Eviction strategy External rejects every eviction, so a drain never finishes unless another controller stops the VM."
+		reason = "Eviction strategy External rejects every eviction, so a drain never finishes unless another controller stops the VM. " +
+			"That controller is told to do so even if the eviction would end quorum, so neither the guard nor a PDB protects the member."
 	default:
 		reason = fmt.Sprintf("Eviction strategy %q is not supported for members.", strategy)
 	}

@@ -43,6 +43,8 @@ var advice = map[string]struct {
 	"health.target":               {combine(noTarget, managed, verdict(quorum.Verdict{})), nil},
 	"target Secret is absent":     {verdict(quorum.Verdict{NotConnected: true}), etcdHealth},
 	"target shows only nodes":     {verdict(quorum.Verdict{NodesOnly: true}), etcdHealth},
+	"only nodes, and exec probes": {combine(managed, spec(execProbe), verdict(quorum.Verdict{NodesOnly: true})), etcdHealth},
+	"permissions are missing":     {combine(managed, verdict(quorum.Verdict{Limited: true})), etcdHealth},
 	"annotation on a managed VM":  {managed, etcdHealth},
 
 	"no priority class":            {template(func(s *kubevirtv1.VirtualMachineInstanceSpec) { s.PriorityClassName = "" }), priorityClass},

@@ -23,7 +23,8 @@ control plane runs in the VMs of the VirtualizedControlPlane NAME.
 Without this connection, the controller cannot see whether a VM has rejoined
 etcd, so an installed VirtualizedControlPlane holds drains and rollouts back.
 With it, they go ahead whenever etcd can spare a member. Run the command once,
-after you have installed the target cluster.
+after you have installed the target cluster. If that cluster does not show the
+health of its etcd, they still wait, and the command prints how to accept that.
 
 The command creates a read-only ServiceAccount in the target cluster, and stores
 its kubeconfig in a Secret next to the VirtualizedControlPlane. It then sets

@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // Options configures [Run].
@@ -92,8 +93,7 @@ func (o *Options) report(p *controlPlane, members []member) {
 		}
 	}
 	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
-		o.printf("%s is connected: drains and rollouts now go by the health of its API server and nodes.\n", o.Plane)
-		o.printf("etcd is not verified, because the target cluster does not show its health.\n")
+		o.reportUnverified(p)
 	} else {
 		o.printf("%s is connected: drains and rollouts now go by the health of its etcd.\n", o.Plane)
 	}
@@ -105,6 +105,18 @@ func (o *Options) report(p *controlPlane, members []member) {
 	} else {
 		o.printf("If the VMs' manifests are in Git, add this annotation:\n  %s: %s\n", markers.TargetSecret, p.secret.Name)
 	}
+}
+
+// reportUnverified is for a target cluster that shows only its API server and nodes.
+func (o *Options) reportUnverified(p *controlPlane) {
+	o.printf("%s is connected, but etcd is not verified, because the target cluster does not show its health.\n", o.Plane)
+	if p.vcp == nil || !p.group.NeedsEvidence(p.vcp) {
+		o.printf("Drains and rollouts go by the health of its API server and nodes.\n")
+		return
+	}
+	o.printf("Drains and rollouts wait until you accept that they go by the health of its API server and nodes alone.\n")
+	o.printf("A drain can then end quorum while another member's etcd is down. To accept that, run:\n  %s\n",
+		vmpolicy.AcceptCommand(p.vcp, vmpolicy.RuleEtcdHealth))
 }
 
 func (o *Options) printf(format string, args ...any) { _, _ = fmt.Fprintf(o.Out, format, args...) }

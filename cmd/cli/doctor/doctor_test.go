@@ -66,6 +66,20 @@ func installedPlane(spec string) objects {
 	return objects{"VirtualizedControlPlane site/prod": "{metadata: {uid: prod}, spec: {replicas: 3, " + spec + "}, status: {members: " + members + "}}"}
 }
 
+// checkedPlane has a target cluster, and a verdict with these JSON fields.
+func checkedPlane(fields string) objects {
+	return installedPlane("health: {target: {secretName: s}}").and(objects{
+		"VirtualMachine site/prod-0": `metadata: {labels: {vcp-cluster: prod}, annotations: {kubevirt-redfish.io/target-health: '{"v":1,` + fields + `}'},
+		  ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: prod, uid: prod, controller: true}]}`,
+	})
+}
+
+// stalledPlane has no installed member, and this reason in its condition EtcdVerified.
+func stalledPlane(reason string) objects {
+	status := "{conditions: [{type: EtcdVerified, status: 'False', reason: " + reason + "}]}"
+	return objects{"VirtualizedControlPlane site/prod": "{metadata: {uid: prod}, spec: {replicas: 3}, status: " + status + "}"}
+}
+
 func problems(r report) report { return r.With(failed, warning, preflight.NotChecked) }
 
 func checksOf(r report) []preflight.Check {
@@ -77,6 +91,8 @@ func TestSoundInstallationsPass(t *testing.T) {
 	for name, changes := range map[string]objects{
 		"base":                      {},
 		"connected control plane":   installedPlane("health: {target: {secretName: s}}"),
+		"a missed check":            checkedPlane(`"unknown":true,"problem":"timeout"`),
+		"failed installation":       stalledPlane("AwaitingInstallation"),
 		"etcd-health is accepted":   installedPlane("acceptedRules: [etcd-health]"),
 		"server only":               serverOnly,
 		"per-namespace RBAC":        perNamespace,
@@ -185,11 +201,11 @@ var faults = map[preflight.Check]map[string]fault{
 		"unmanaged":   {narrow().and(objects{"VirtualizedControlPlane other/prod": "{}"}), warning, "does not manage the control planes in namespace other"},
 	},
 	"connections": {
-		"installed": {installedPlane(""), warning, "in namespace site, prod is not connected.*connect prod -n site.*acceptedRules"},
-		"the Secret has never existed": {installedPlane("health: {target: {secretName: s}}").and(objects{
-			"VirtualMachine site/prod-0": `metadata: {labels: {vcp-cluster: prod}, annotations: {kubevirt-redfish.io/target-health: '{"v":1,"notConnected":true}'},
-			  ownerReferences: [{apiVersion: kubevirt-redfish.io/v1alpha1, kind: VirtualizedControlPlane, name: prod, uid: prod, controller: true}]}`,
-		}), warning, "prod is not connected"},
+		"installed":                    {installedPlane(""), warning, "in namespace site, prod is not connected.*connect prod -n site.*acceptedRules"},
+		"the Secret has never existed": {checkedPlane(`"notConnected":true`), warning, "prod is not connected"},
+		"only nodes":                   {checkedPlane(`"nodesOnly":true`), warning, "prod reports only on its API server and nodes.*kubectl patch vcp prod -n site"},
+		"permissions are missing":      {checkedPlane(`"limited":true`), warning, "prod lacks permissions.*connect prod -n site"},
+		"members without an agent":     {stalledPlane("EtcdNotVerified"), warning, "prod is not connected"},
 	},
 	"reset-protection": {
 		"stored default": {installedPlane("acceptedRules: [etcd-health], bmc: {resetProtection: Warn}"), warning, `site/prod.*kubectl patch vcp prod -n site.*"resetProtection":null`},

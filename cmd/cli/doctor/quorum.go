@@ -5,16 +5,20 @@ import (
 	"fmt"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// checkConnections names the control planes that will hold the next drain back because they are not connected.
+// checkConnections names the control planes that will hold the next drain back because their etcd is not verified.
+// It reads only what 0.7.0 has stored too, so that it can be asked before an upgrade.
 func (in *installation) checkConnections(ctx context.Context) (r report) {
 	if len(in.planes) == 0 {
 		return nil
@@ -35,11 +39,22 @@ func (in *installation) checkConnections(ctx context.Context) (r report) {
 			Namespace: plane.Namespace, Name: plane.Name, Plane: plane, VMs: vmsByPlane[client.ObjectKeyFromObject(plane)],
 			OutOfScope: len(managed) > 0 && !slices.Contains(managed, plane.Namespace),
 		}
-		if p := quorum.Observe(objects, in.now).ConnectionProblem; p.Exists() {
-			r = append(r, warning.Because("Drains and rollouts wait: in namespace %s, %s.", plane.Namespace, p.Detail).WithFix(p.Remedy))
+		if p := in.connectionProblem(objects); p.Exists() {
+			fix := p.Remedy + "; this command adds the rule: " + vmpolicy.AcceptCommand(plane, vmpolicy.RuleEtcdHealth)
+			r = append(r, warning.Because("Drains and rollouts wait: in namespace %s, %s.", plane.Namespace, p.Detail).WithFix(fix))
 		}
 	}
-	return orPassed(r, "No control plane waits to be connected to its target cluster.")
+	return orPassed(r, "No control plane holds drains back for lack of evidence about its etcd.")
+}
+
+// connectionProblem takes the controller's word that a control plane may be installed. Members without a guest agent are
+// never recorded as installed, and only their VMIs show that they run, which doctor may not read.
+func (in *installation) connectionProblem(o *quorum.Objects) problem.Problem {
+	verified := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.EtcdVerified)
+	if verified != nil && verified.Reason == v1alpha1.ReasonEtcdNotVerified {
+		return quorum.PredictConnectionProblem(o)
+	}
+	return quorum.Observe(o, in.now).ConnectionProblem
 }
 
 // checkResetProtection finds the value that 0.6.0 and earlier have stored in every control plane that named none.
