@@ -25,6 +25,8 @@ var (
 	planesMetric  = newDesc("control_planes", "Control planes by state.", "state")
 	stateMetric   = newDesc("control_plane_state", "1 for the state that the control plane is in, else 0.", namespaceLabel, planeLabel, "state")
 	guardedMetric = newDesc("control_plane_guarded", "1 if the eviction guard protects the control plane, else 0.", namespaceLabel, planeLabel)
+	enabledMetric = newDesc("control_plane_guard_enabled", "1 if the eviction guard judges the control plane's evictions, else 0.",
+		namespaceLabel, planeLabel)
 	desiredMetric = newDesc("control_plane_desired_members", "Members that the control plane should have.", namespaceLabel, planeLabel)
 	healthyMetric = newDesc("control_plane_healthy_members", "Members in phase Healthy.", namespaceLabel, planeLabel)
 	quorumMetric  = newDesc("control_plane_quorum_members", "Members that etcd needs for quorum.", namespaceLabel, planeLabel)
@@ -50,8 +52,8 @@ type collector func(chan<- prometheus.Metric)
 
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
-		planesMetric, stateMetric, guardedMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric, waitingMetric,
-		stalledMetric, failoverMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
+		planesMetric, stateMetric, guardedMetric, enabledMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric,
+		waitingMetric, stalledMetric, failoverMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -91,7 +93,8 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Nodes, requests []mainte
 		for state := range totals {
 			out.set(stateMetric, oneIf(state == current), g.Namespace, g.Name, string(state))
 		}
-		out.set(guardedMetric, oneIf(g.Guarded), g.Namespace, g.Name)
+		out.set(guardedMetric, oneIf(g.IsProtectedByGuard()), g.Namespace, g.Name)
+		out.set(enabledMetric, oneIf(g.Guarded), g.Namespace, g.Name)
 		out.set(desiredMetric, g.Size(), g.Namespace, g.Name)
 		out.set(healthyMetric, g.Count((*quorum.Member).Healthy), g.Namespace, g.Name)
 		out.set(quorumMetric, g.Quorum(), g.Namespace, g.Name)

@@ -72,7 +72,7 @@ func TestMetricsNameEachControlPlane(t *testing.T) {
 		"control_plane_state prod cp1 QuorumHeld": 0, "control_plane_state prod cp1 QuorumLost": 0, "control_plane_state prod cp1 Stopped": 0,
 		"control_plane_state prod cp1 Starting":  0,
 		"control_plane_desired_members prod cp1": 5, "control_plane_healthy_members prod cp1": 0, "control_plane_quorum_members prod cp1": 3,
-		"control_plane_failed_members prod cp1": 0, "control_plane_guarded prod cp1": 1,
+		"control_plane_failed_members prod cp1": 0, "control_plane_guarded prod cp1": 1, "control_plane_guard_enabled prod cp1": 1,
 		"control_plane_drain_blocked prod cp1 NoMemberBlocked": 0, "control_plane_waiting_drains prod cp1": 0,
 
 		"control_plane_state prod cp2 NotInstalled": 0, "control_plane_state prod cp2 Healthy": 0, "control_plane_state prod cp2 Unknown": 0,
@@ -80,6 +80,7 @@ func TestMetricsNameEachControlPlane(t *testing.T) {
 		"control_plane_state prod cp2 Starting":  0,
 		"control_plane_desired_members prod cp2": 1, "control_plane_healthy_members prod cp2": 0, "control_plane_quorum_members prod cp2": 1,
 		"control_plane_failed_members prod cp2": 0, "control_plane_guarded prod cp2": 0, "control_plane_etcd_verified prod cp2": 0,
+		"control_plane_guard_enabled prod cp2":                 0,
 		"control_plane_drain_blocked prod cp2 NoMemberBlocked": 0, "control_plane_waiting_drains prod cp2": 0,
 	}, managed, unmanaged)
 }
@@ -98,6 +99,13 @@ func TestMetricsShowAHealthyControlPlaneThatBlocksDrains(t *testing.T) {
 			"control_plane_drain_blocked prod cp1 MemberCannotRestart": 1, "control_plane_waiting_drains prod cp1": want,
 		})
 	}
+}
+
+func TestMembersThatARefusedEvictionStopsAreNotGuardedButRaiseAlerts(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	o.VMIs[1].Spec.EvictionStrategy = new(kubevirtv1.EvictionStrategyExternal)
+	cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...).Build()
+	require.Subset(t, scrape(t, cache), map[string]float64{"control_plane_guarded prod cp1": 0, "control_plane_guard_enabled prod cp1": 1})
 }
 
 func TestMetricsShowAStalledChange(t *testing.T) {

@@ -25,7 +25,7 @@ import (
 
 const moveInterval = 5 * time.Second
 
-// memberMover lets a pending member start on a cordoned node whose drain cannot finish, because it is stuck or part of a
+// memberMover lets a pending member start on a node whose drain cannot finish, because it is stuck or part of a
 // [quorum.Deadlock]. It does not uncordon the node, because some tools undo that. Once the drain can continue, it evicts
 // that member again. It also evicts members from a node with KubeVirt's drain taint. It decides on the cache, and runs on the leader.
 type memberMover struct {
@@ -68,7 +68,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 	return errors.Join(err, r.place(ctx, m, event))
 }
 
-// readDrains leaves out the control planes, which are costly to observe, unless a node is closed and a pod may need help.
+// readDrains leaves out the control planes, which are costly to observe, unless a node is being drained and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
 	hosts, err := hosting.Nodes(ctx, r.Client)
 	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsDraining) {
@@ -93,10 +93,10 @@ func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.
 		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, quorum.LatecomerTolerations())
 	})
 	if err != nil {
-		return r.reportFailure(ctx, m, "failed to let "+m.Name+" start on a cordoned node, so uncordon one until it runs", err)
+		return r.reportFailure(ctx, m, "failed to let "+m.Name+" start on a node that is being drained, so put one back in service until it runs", err)
 	}
 	event.Type = corev1.EventTypeWarning
-	event.Message += ", so " + m.Name + " may start on a cordoned node; it is evicted again when that node's drain can continue"
+	event.Message += ", so " + m.Name + " may start on a node that is being drained; it is evicted again when that node's drain can continue"
 	hosting.RecordEvent(r.recorder, m.VMI, event)
 	r.logger.Warn("blocked drain", "namespace", m.Pod.Namespace, "member", m.Name, "message", event.Message)
 	return nil

@@ -70,7 +70,7 @@ func (w Wait) String() string {
 	return "the drain of " + w.Member.Node + " waits: " + w.Problem.String()
 }
 
-// Waits has an entry for each member that g keeps on a node that is cordoned or requested. The cordoned nodes come first.
+// Waits has an entry for each member that g keeps on a node that is being drained, or is requested. The drains come first.
 func Waits(g *quorum.Group, hosts quorum.Nodes, requests []Request) []Wait {
 	var drains, maintenances []Wait
 	for _, m := range g.Members {

@@ -109,19 +109,19 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 		o.VMIs[0].Status.Conditions[0].Message = "0/4 nodes are available: 1 Insufficient devices.kubevirt.io/kvm, 3 Insufficient memory. preemption: not eligible"
 	}
 	for want, edits := range map[string][]edit{
-		"no node is available with enough devices.kubevirt.io/kvm or memory; move":      {full},
-		"its disks are on host-0, which lacks .*memory; move other pods off that node":  {full, localDisk},
-		"no node is available; add a node on":                                           {full, taint("host-0", "other-team")},
-		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":                       {own},
-		"host-0, which the HostMaintenance \"kernel\" has cordoned; .*release host-0`$": {own, held},
-		"host-0, which is not ready during its maintenance; wait":                       {own, notReadyFor(time.Minute)},
-		"host-0, which has the drain taint medik8s.io/drain; .*end that drain or maintenance$":               {taint("host-0", "medik8s.io/drain")},
-		"host-0, which has failed; repair that node$":                                   {notReadyFor(time.Minute)},
-		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":               {own, localDisk},
-		"its disks are on host-0, which has failed; .*replace the member$":              {notReadyFor(time.Minute), localDisk},
-		"its disks are on host-0, which does not take it; see .*Events":                 {localDisk},
-		"no node is available; see .*Events":                                            nil,
-		"no node is available; add a node":                                              {taint("host-0", "other-team")},
+		"no node is available with enough devices.kubevirt.io/kvm or memory; move":             {full},
+		"its disks are on host-0, which lacks .*memory; move other pods off that node":         {full, localDisk},
+		"no node is available; add a node on":                                                  {full, taint("host-0", "other-team")},
+		"host-0, which is cordoned; .*`kubectl uncordon host-0`$":                              {own},
+		"host-0, which the HostMaintenance \"kernel\" has cordoned; .*release host-0`$":        {own, held},
+		"host-0, which is not ready during its maintenance; wait":                              {own, notReadyFor(time.Minute)},
+		"host-0, which has the drain taint medik8s.io/drain; .*end that drain or maintenance$": {taint("host-0", "medik8s.io/drain")},
+		"host-0, which has failed; repair that node$":                                          {notReadyFor(time.Minute)},
+		"its disks are on host-0, which is cordoned; .*uncordon host-0`$":                      {own, localDisk},
+		"its disks are on host-0, which has failed; .*replace the member$":                     {notReadyFor(time.Minute), localDisk},
+		"its disks are on host-0, which does not take it; see .*Events":                        {localDisk},
+		"no node is available; see .*Events":                                                   nil,
+		"no node is available; add a node":                                                     {taint("host-0", "other-team")},
 	} {
 		o := withPendingMember()
 		for _, change := range edits {

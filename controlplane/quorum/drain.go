@@ -10,7 +10,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
-// Drains decides evictions across control planes. Groups must include those with a member on a cordoned node.
+// Drains decides evictions across control planes. Groups must include those with a member on a node that is being drained.
 type Drains struct {
 	Groups []*Group
 	Nodes  Nodes
@@ -20,7 +20,7 @@ type Drains struct {
 
 // Check returns why the member may not be evicted now.
 //
-// A cordoned node loses no member while any member on it is blocked. So a drain that cannot finish degrades no other
+// A drain takes no member from its node while any member on it is blocked. So a drain that cannot finish degrades no other
 // control plane, and drains take turns: an eviction makes others wait only for a node that waits for nobody, and can never
 // close a cycle.
 func (d Drains) Check(g *Group, m *Member) problem.Problem {
@@ -95,11 +95,10 @@ func (d Drains) waitsOf(host string) (all []*blocker) {
 	return all
 }
 
-// Deadlock lists cordoned nodes of which each can be drained only after the next has been uncordoned. A node with
-// the taint of a NodeMaintenance counts as cordoned.
+// Deadlock lists nodes of which each can be drained only after the next is back in service.
 type Deadlock []string
 
-// Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails on a cordoned node can.
+// Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails during a drain can.
 func (d Drains) Deadlock() Deadlock {
 	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !IsDraining(d.Nodes[host]) })
 	awaited := map[string][]string{}
@@ -135,6 +134,6 @@ func findCycle(nodes []string, edges map[string][]string) []string {
 // String says how to end the deadlock if the controller cannot.
 func (d Deadlock) String() string {
 	return "the drains of " + strings.Join(d, " and ") + " wait for each other; uncordon " + d[0] +
-		" and end any NodeMaintenance of it until its members are running, unless the controller resolves this within a minute; " +
+		" and end any NodeMaintenance or other drain that has tainted it, until its members are running, unless the controller resolves this within a minute; " +
 		"OpenShift's machine-config operator cordons it again, so during an upgrade there, free another node for them, or risk quorum with an override of " + d[0]
 }

@@ -28,7 +28,8 @@ func (g *Group) KubeVirtRefusal(m *Member, drained ...string) problem.Problem {
 	const remedy = "set its VM's evictionStrategy to " + string(vmpolicy.EvictionStrategy) + " and restart it"
 	switch {
 	case strategy == kubevirtv1.EvictionStrategyExternal:
-		return problem.New(problem.ExternalEviction, subject+", so KubeVirt refuses its eviction and leaves it to another controller to stop the VM", remedy)
+		return problem.New(problem.ExternalEviction, subject+", so KubeVirt refuses its eviction and leaves it to another "+
+			"controller to stop the VM, which neither the eviction guard nor a PodDisruptionBudget can prevent", remedy)
 	case mustMigrate && !m.VMI.IsMigratable():
 		return problem.New(problem.NotMigratable, subject+", but cannot be live-migrated, so KubeVirt refuses its eviction", remedy)
 	case mayMigrate && m.VMI.IsMigratable() && !g.hasMigrationTarget(m, drained):

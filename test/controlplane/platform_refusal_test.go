@@ -26,7 +26,7 @@ func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T
 
 	evicted, _ := e.causeDeadlock(east, west)
 	message := east.waitCondition(v1alpha1.Provisioned, "False", "RequestFailed")
-	require.Contains(t, message, "failed to let "+evicted+" start on a cordoned node")
+	require.Contains(t, message, "failed to let "+evicted+" start on a node that is being drained")
 	require.Contains(t, e.run(0, "status"), "security context constraint")
 
 	setRules(rules)

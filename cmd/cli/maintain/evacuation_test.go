@@ -132,6 +132,18 @@ func TestNoDrainIsApprovedThatKubeVirtRefuses(t *testing.T) {
 	}
 }
 
+func TestControlPlaneThatARefusedEvictionStopsIsNotReportedAsGuarded(t *testing.T) {
+	for strategy, isGuarded := range map[kubevirtv1.EvictionStrategy]bool{liveMigrate: true, external: false} {
+		o := evacuation{strategy: strategy}.objects()
+		o.Plane = nil
+		o.VMs[0].Annotations[markers.Guard] = "true"
+		g := quorum.Observe(o, fixture.Started.Add(time.Hour))
+		require.True(t, g.Guarded, "the guard still judges it")
+		require.Equal(t, isGuarded, g.HasProtectingPDB, strategy)
+		require.Equal(t, isGuarded, *runner{}.describePlanes([]*quorum.Group{g}, new(true))[0].Guarded, strategy)
+	}
+}
+
 func TestMemberCannotMigrateToANodeThatIsDrainedWithItsOwn(t *testing.T) {
 	cluster := evacuation{strategy: liveMigrate, migratable: true, spare: true}.cluster()
 	require.Len(t, drainBlockers(cluster, []string{"host-0", "host-3"}, new(true)), 1)

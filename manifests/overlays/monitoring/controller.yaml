@@ -54,7 +54,7 @@ spec:
             max by (namespace, control_plane_namespace, control_plane) (
               kubevirt_redfish_control_plane_state{state="QuorumLost"} == 1
               and ignoring (state) kubevirt_redfish_control_plane_failed_members > 0
-              and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+              and ignoring (state) kubevirt_redfish_control_plane_guard_enabled == 1
             )
           for: 5m
           labels: {severity: critical}
@@ -68,7 +68,7 @@ spec:
           expr: |-
             max by (namespace, control_plane_namespace, control_plane) (
               kubevirt_redfish_control_plane_failed_members > 0
-              and kubevirt_redfish_control_plane_guarded == 1
+              and kubevirt_redfish_control_plane_guard_enabled == 1
             )
           for: 15m
           labels: {severity: warning}
@@ -82,7 +82,7 @@ spec:
           expr: |-
             max by (namespace, control_plane_namespace, control_plane) (
               kubevirt_redfish_control_plane_state{state=~"QuorumHeld|QuorumLost"} == 1
-              and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+              and ignoring (state) kubevirt_redfish_control_plane_guard_enabled == 1
             )
           for: 24h
           labels: {severity: warning}
@@ -96,7 +96,7 @@ spec:
           expr: |-
             max by (namespace, control_plane_namespace, control_plane) (
               kubevirt_redfish_control_plane_state{state="Unknown"} == 1
-              and ignoring (state) kubevirt_redfish_control_plane_guarded == 1
+              and ignoring (state) kubevirt_redfish_control_plane_guard_enabled == 1
             )
           for: 15m
           labels: {severity: warning}
@@ -111,7 +111,7 @@ spec:
           expr: |-
             max by (namespace, control_plane_namespace, control_plane) (
               kubevirt_redfish_control_plane_etcd_verified == 0
-              and kubevirt_redfish_control_plane_guarded == 1
+              and kubevirt_redfish_control_plane_guard_enabled == 1
               unless ignoring (state) kubevirt_redfish_control_plane_state{state=~"Stopped|Unknown|QuorumLost"} == 1
             )
           for: 2h
@@ -131,7 +131,7 @@ spec:
                 or kubevirt_redfish_control_plane_drain_blocked == 1
                 and ignoring (reason) kubevirt_redfish_control_plane_waiting_drains > 0
               )
-              and ignoring (reason) kubevirt_redfish_control_plane_guarded == 1
+              and ignoring (reason) kubevirt_redfish_control_plane_guard_enabled == 1
             )
           for: 1h
           labels: {severity: warning}
@@ -173,7 +173,7 @@ spec:
               > 0.010,
               "control_plane_namespace", "$1", "namespace", "(.+)"), "control_plane", "$1", "kubernetes_vmi_label_vcp_cluster", "(.+)")
             * on (control_plane_namespace, control_plane) group_left (namespace)
-            topk by (control_plane_namespace, control_plane) (1, kubevirt_redfish_control_plane_guarded == 1)
+            topk by (control_plane_namespace, control_plane) (1, kubevirt_redfish_control_plane_guard_enabled == 1)
           for: 15m
           labels: {severity: warning}
           annotations:

@@ -7,7 +7,7 @@ tests:
     interval: 1m
     input_series:
       - &up {series: 'up{job="kubevirt-redfish-controller-metrics", instance="a", namespace="bmc"}', values: 1x1500}
-      - &guarded {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 1x1500}
+      - &guarded {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 1x1500}
       - {series: 'up{job="kubevirt-redfish-controller-metrics", instance="b", namespace="bmc"}', values: 0x30 1x30}
       - {series: 'kubevirt_redfish_guard_reachable{instance="a", namespace="bmc"}', values: 0 1x60}
       - {series: 'kubevirt_redfish_guard_reachable{instance="b", namespace="bmc"}', values: 0x30 1x30}
@@ -60,7 +60,7 @@ tests:
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x30}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc"}', values: 1x30}
       - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 3x30}
     promql_expr_test:
@@ -103,10 +103,10 @@ tests:
     interval: 1m
     input_series:
       - *up
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="a"}', values: 1x30}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="a"}', values: 1x30}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc", instance="a"}', values: 0 1x20 0x5}
       - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="a"}', values: 0 2x20 0x5}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x30}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x30}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumLost", namespace="bmc", instance="b"}', values: 0 1x20 0x5}
       - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 0 2x20 0x5}
     promql_expr_test:
@@ -144,10 +144,10 @@ tests:
       - *guarded
       - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="QuorumHeld", namespace="bmc"}', values: 1x1500}
       - {series: 'kubevirt_redfish_control_plane_failed_members{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x1500}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="new", namespace="bmc"}', values: 1x1500}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane="new", namespace="bmc"}', values: 1x1500}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="NotInstalled", namespace="bmc"}', values: 1x1500}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane="new", state="QuorumHeld", namespace="bmc"}', values: 0x1500}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="unmanaged", namespace="bmc"}', values: 0x1500}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane="unmanaged", namespace="bmc"}', values: 0x1500}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane="unmanaged", state="QuorumLost", namespace="bmc"}', values: 1x1500}
     promql_expr_test:
       - {expr: *firing, eval_time: 23h, exp_samples: []}
@@ -163,9 +163,9 @@ tests:
       - *guarded
       - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 0x180}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="prod", state="Stopped", namespace="bmc"}', values: 0x180}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="connected", namespace="bmc"}', values: 1x180}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane="connected", namespace="bmc"}', values: 1x180}
       - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane="connected", namespace="bmc"}', values: 0x60 1x120}
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane="off", namespace="bmc"}', values: 1x180}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane="off", namespace="bmc"}', values: 1x180}
       - {series: 'kubevirt_redfish_control_plane_etcd_verified{control_plane="off", namespace="bmc"}', values: 0x180}
       - {series: 'kubevirt_redfish_control_plane_state{control_plane="off", state="Stopped", namespace="bmc"}', values: 1x180}
     promql_expr_test:
@@ -274,7 +274,7 @@ tests:
     input_series:
       - *up
       - *guarded
-      - {series: 'kubevirt_redfish_control_plane_guarded{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x40}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x40}
       - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="prod-0", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+3000x40}
       - {series: 'kubevirt_vmi_storage_flush_times_seconds_total{namespace="cp1", name="prod-0", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+36x40}
       - {series: 'kubevirt_vmi_storage_flush_requests_total{namespace="cp1", name="prod-1", drive="etcd", node="host-1", kubernetes_vmi_label_vcp_cluster="prod"}', values: 0+3000x40}
