@@ -52,6 +52,11 @@ func (r *replacement) planAgain(ctx context.Context, confirmed member.Replacemen
 	if err != nil {
 		return err
 	}
+	// The user has agreed to resume or start over a replacement that was unfinished. If that has ended since, the member is
+	// healthy or somebody has abandoned it, although a new plan would look the same.
+	if r.unfinishedVM != "" && r.unfinishedVM != s.storedVM() {
+		return errRecordChanged
+	}
 	if err := r.plan(ctx, s, true); err != nil {
 		return err
 	}
@@ -76,7 +81,12 @@ func (r *replacement) checkTurn(s *state) error {
 
 // chooseRecord resumes the member's stored replacement, or prepares a new one.
 func (r *replacement) chooseRecord(s *state, want *kubevirtv1.VirtualMachine) (err error) {
-	r.saved = s.stored != nil && s.stored.Member == r.Member.Name && !r.startsOver(s)
+	isUnfinished := s.stored != nil && s.stored.Member == r.Member.Name
+	r.unfinishedVM = ""
+	if isUnfinished {
+		r.unfinishedVM = s.stored.VM
+	}
+	r.saved = isUnfinished && !r.startsOver(s)
 	if !r.saved {
 		r.supersededVM = s.storedVM()
 		r.record, err = r.newRecord(s, want)

@@ -67,6 +67,8 @@ type replacement struct {
 	// supersededVM identifies the record that this one overwrites: that of the previous member, or of a failed attempt. It is
 	// empty if there is none.
 	supersededVM types.UID
+	// unfinishedVM identifies the member's own record at the time of the checks. It is empty if there was none.
+	unfinishedVM types.UID
 	// areLeasesHidden is true if the user may not read the Lease that says how old the target cluster's verdicts are.
 	// hasControllerAnswered then stands in for it.
 	areLeasesHidden, hasControllerAnswered bool
@@ -95,19 +97,20 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 			r.report(r.describeDryRun())
 			continue
 		}
-		if err := r.run(ctx, i > 0); err != nil {
+		if err := r.run(ctx); err != nil {
 			return fmt.Errorf("the replacement of %s is not finished: %w; %s%s", r.Member.Name, err, queue[i+1:].describeUntouched(), r.describeNextRun())
 		}
 	}
 	return nil
 }
 
-// run repeats the checks if the member has waited for its turn, which may have taken hours.
-func (r *replacement) run(ctx context.Context, hasWaited bool) error {
+// run first repeats the checks, because a prompt or the members before this one may have taken hours. If the token for
+// joining has expired meanwhile, the member would lose its disks and could not come back.
+func (r *replacement) run(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, r.Timeout, errors.New("--timeout exceeded"))
 	defer cancel()
 	wait := cmdutil.Wait{Interval: interval, Report: r.report}
-	if hasWaited {
+	if deletesSomething := r.warning != ""; deletesSomething {
 		confirmed := r.record
 		if err := wait.Retry(ctx, func(ctx context.Context) error { return r.planAgain(ctx, confirmed) }); err != nil {
 			return err

@@ -14,6 +14,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
+var errRecordChanged = errors.New("someone else has changed the annotation " + markers.Replacing)
+
 // step reads the control plane and takes the next action, if there is one.
 func (r *replacement) step(ctx context.Context) error {
 	s, err := r.read(ctx)
@@ -29,7 +31,7 @@ func (r *replacement) step(ctx context.Context) error {
 		r.succeed(s)
 		return nil
 	case s.storedVM() != r.record.VM:
-		return cmp.Or(r.checkTurn(s), errors.New("someone else has changed the annotation "+markers.Replacing))
+		return cmp.Or(r.checkTurn(s), errRecordChanged)
 	}
 	if err := r.adopt(s.stored); err != nil {
 		return err
