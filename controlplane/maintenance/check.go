@@ -18,11 +18,19 @@ type Cluster struct {
 	Groups []*quorum.Group
 	Nodes  quorum.Nodes
 	Others Others
+	// BarePods are those that the maintenance in question may not delete. Only [Cluster.Check] looks at them, because
+	// other drain tools have rules of their own for such pods.
+	BarePods BarePods
 }
 
-// Check returns the messages of the [Cluster.Blockers] that keep a HostMaintenance from beginning a drain.
+// Check returns what keeps a HostMaintenance from beginning a drain: the messages of [Cluster.Blockers], and bare pods.
 func (c *Cluster) Check(hosts []string, allowDowntime bool) (reasons []string) {
-	return problem.Messages(slices.DeleteFunc(c.Blockers(hosts, allowDowntime), isExternal))
+	for _, host := range hosts {
+		if names := c.BarePods[host]; len(names) > 0 {
+			reasons = append(reasons, DescribeBarePods(names))
+		}
+	}
+	return append(reasons, problem.Messages(slices.DeleteFunc(c.Blockers(hosts, allowDowntime), isExternal))...)
 }
 
 // isExternal is true for a member that another controller stops, which acts only once the eviction has been requested. So
@@ -139,7 +147,9 @@ func (c *Cluster) Warnings(hosts []string) []string {
 		all = slices.Insert(all, 0, deadlock.String())
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.Nodes)) {
-		switch holder := c.otherOperator(name); {
+		holder := c.otherOperator(name)
+		taint := quorum.DrainTaint(c.Nodes[name])
+		switch {
 		case holder != "":
 			all = append(all, holder+" is working on "+name)
 		case c.Nodes[name].Annotations[markers.CordonedBy] != "":
@@ -149,6 +159,8 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
 		case quorum.IsEvacuating(c.Nodes[name]):
 			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
+		case taint != "":
+			all = append(all, name+" has the taint "+taint+" of another drain tool, which no maintenance will remove")
 		case c.Nodes.Draining(name):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}

@@ -49,6 +49,7 @@ type Reconciler struct {
 	backoffs     map[types.UID]backoff
 	lastEviction time.Time
 	notified     map[notice]time.Time
+	barePods     map[string]barePodsRead
 }
 
 // backoff delays the next eviction request for a pod.
@@ -130,6 +131,9 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 	if err := reads.Wait(); err != nil {
 		return 0, err
 	}
+	if err := r.observeBarePods(ctx, s); err != nil {
+		return 0, err
+	}
 	d := cmp.Or(s.decideRemediation(), s.decide())
 	if d.verb == "" {
 		r.notifyBlockers(ctx, s)
@@ -203,10 +207,12 @@ func (r *Reconciler) observe(ctx context.Context, s *state) (err error) {
 		delete(s.Nodes, host.Name)
 		return client.IgnoreNotFound(err)
 	}
-	var pods corev1.PodList
-	if host.Step == v1alpha1.HostDraining {
-		err = r.Live.List(ctx, &pods, client.MatchingFields{"spec.nodeName": host.Name})
+	if host.Step != v1alpha1.HostDraining {
+		return nil
 	}
-	s.pods = pods.Items
+	if s.pods, err = listPodsOn(ctx, r.Live, host.Name); err != nil {
+		return err
+	}
+	s.bareVMIs, err = readBareVMIs(ctx, r.Client)
 	return err
 }

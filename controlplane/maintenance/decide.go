@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -23,6 +24,8 @@ type state struct {
 	leaseHolder string
 	// pods are on the node being drained.
 	pods []corev1.Pod
+	// bareVMIs is the result of readBareVMIs. It is read with pods.
+	bareVMIs sets.Set[types.UID]
 	// blocked holds the reason for each pod in eviction backoff.
 	blocked map[types.UID]string
 	now     time.Time

@@ -87,6 +87,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 
 func TestDrainEvictsMembersFirstAndControllerLast(t *testing.T) {
 	s := stateAt(v1alpha1.HostDraining)
+	s.Spec.DeleteBarePods = true
 	var others []corev1.Pod
 	require.NoError(t, yaml.UnmarshalStrict([]byte(`
 - metadata: {name: ours, labels: {app.kubernetes.io/name: kubevirt-redfish, app.kubernetes.io/component: controller}}
@@ -156,8 +157,9 @@ func TestTenantsCannotStallMaintenance(t *testing.T) {
 	require.Equal(t, evict, s.decide().verb, "a launcher whose VMI has lost its label")
 
 	s.pods = []corev1.Pod{{Spec: corev1.PodSpec{Tolerations: []corev1.Toleration{{Operator: "Exists"}}}}}
+	s.Spec.DeleteBarePods = true
 	require.Equal(t, evict, s.decide().verb)
-	s.pods[0].CreationTimestamp.Time = s.now
+	s.Spec.DeleteBarePods, s.pods[0].CreationTimestamp.Time = false, s.now
 	require.Contains(t, s.decide().reason, "drained and held", "a pod rescheduled despite the cordon is skipped")
 }
 

@@ -134,7 +134,7 @@ func (s hostState) cancelDrain(reason string) decision {
 // belowQuorum returns a control plane that lost a healthy member to this drain and has too few that count, or nil.
 func (s hostState) belowQuorum(counts func(*quorum.Member) bool) *quorum.Group {
 	for _, d := range s.host.Members {
-		if g, m := s.findMember(d); m != nil && !d.Sick && g.Redundant() && g.Count(counts) < g.Quorum() {
+		if g, m := s.findMember(d); m != nil && !d.Sick && g.Redundant() && g.Count(counts) < g.JoinedQuorum() {
 			return g
 		}
 	}
@@ -186,16 +186,25 @@ func (s hostState) returnHost() decision {
 	}
 	for _, member := range s.host.Members {
 		if awaited := s.describeAwaited(member); awaited != "" {
-			if s.Nodes.Draining(name) {
-				return s.withTimeout(timeout, decision{reason: name + " is still cordoned externally, and " + awaited + "; uncordon the node"})
-			}
-			return s.withTimeout(timeout, decision{reason: name + " is back in service, but " + awaited})
+			return s.withTimeout(timeout, decision{reason: s.describeReturn(awaited)})
 		}
 	}
 	if s.host.Message != "" {
 		return s.fail(s.host.Message)
 	}
 	return s.enterStep(v1alpha1.HostDone, name+" is done")
+}
+
+// describeReturn explains the wait for a member, which another tool may cause by keeping the node closed.
+func (s hostState) describeReturn(awaited string) string {
+	name := s.host.Name
+	if taint := quorum.DrainTaint(s.Nodes[name]); taint != "" {
+		return name + " still has the taint " + taint + ", and " + awaited + "; end the drain that has set the taint"
+	}
+	if s.Nodes.Draining(name) {
+		return name + " is still cordoned externally, and " + awaited + "; uncordon the node"
+	}
+	return name + " is back in service, but " + awaited
 }
 
 // joinTruncated keeps a status message short.

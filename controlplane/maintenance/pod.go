@@ -41,6 +41,9 @@ func rankOf(pod *corev1.Pod) rank {
 // evictNextPod returns the next eviction, a wait, or the zero decision once the node is empty. It never force-deletes:
 // on an unreachable node that could leave a member running twice.
 func (s hostState) evictNextPod() decision {
+	if wait := s.waitForBarePods(); wait != (decision{}) {
+		return wait
+	}
 	var waiting []string
 	for _, next := range []rank{rankMember, rankWorkload, rankController} {
 		if next == rankController && len(waiting) > 0 {

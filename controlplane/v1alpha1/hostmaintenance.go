@@ -67,6 +67,9 @@ type HostMaintenanceSpec struct {
 	OnFailure FailurePolicy `json:"onFailure,omitempty"`
 	// AllowDowntime permits shutting down members of control planes that have a single member, or no quorum.
 	AllowDowntime bool `json:"allowDowntime,omitempty"`
+	// DeleteBarePods permits evicting pods that nothing would create again: those without a controller, and those of
+	// VMIs that have no VM and would not migrate. Otherwise a node waits until such pods are gone.
+	DeleteBarePods bool `json:"deleteBarePods,omitempty"`
 	// Rebalance finishes by restarting, one at a time, members that share a node while another node is free.
 	Rebalance bool `json:"rebalance,omitempty"`
 	// Paused finishes the current node and does not start the next.

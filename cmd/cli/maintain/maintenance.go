@@ -26,13 +26,16 @@ const noStatusMessage = "waiting for the controller"
 func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follow bool) error {
 	if len(m.Spec.Hosts) > 0 || m.Spec.HostSelector != nil {
 		nodes, err := hosting.Nodes(ctx, c.Client)
-		if err == nil {
-			_, err = c.create(ctx, m, &maintenance.Cluster{Nodes: nodes})
+		if err != nil {
+			return err
 		}
+		cluster := &maintenance.Cluster{Nodes: nodes}
+		selected, err := c.create(ctx, m, cluster)
 		if err != nil {
 			return err
 		}
 		c.printf("HostMaintenance %s created", m.Name)
+		c.printLines("warning: ", slices.Concat(cluster.Others.Warnings, describeWaits(cluster.BarePods, selected)))
 	}
 	if !follow {
 		c.printf("to see its progress: kubevirt-redfish maintain --follow --name %s", m.Name)
@@ -49,10 +52,14 @@ func (c runner) Maintain(ctx context.Context, m *v1alpha1.HostMaintenance, follo
 	}
 }
 
-// create returns the nodes that m selects, in the order that applies to cluster.
+// create returns the nodes that m selects, in the order that applies to cluster. It adds their bare pods to cluster.
 func (c runner) create(ctx context.Context, m *v1alpha1.HostMaintenance, cluster *maintenance.Cluster, options ...client.CreateOption) ([]string, error) {
 	selected, err := cluster.Order(&m.Spec)
 	if err != nil {
+		return nil, err
+	}
+	c.addBarePods(ctx, cluster, selected, m.Spec.DeleteBarePods)
+	if selected, err = cluster.Order(&m.Spec); err != nil { // those pods may block further nodes
 		return nil, err
 	}
 	if m.Name == "" {

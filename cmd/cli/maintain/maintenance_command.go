@@ -86,6 +86,8 @@ func (o *maintainOptions) addFlags(cmd *cobra.Command) {
 	flags.StringVar(&o.object.Name, "name", "", "Give the HostMaintenance this `NAME`. By default, a name is generated.")
 	flags.BoolVar(&spec.AllowDowntime, "allow-downtime", false,
 		"Drain a node even if that takes down a control plane that has only one VM, or that has no quorum anyway.")
+	flags.BoolVar(&spec.DeleteBarePods, "delete-bare-pods", false,
+		"Also delete pods that nothing would create again, such as those without a controller. By default, a node waits until they are gone.")
 	flags.BoolVar(&spec.Rebalance, "rebalance", false,
 		"At the end, restart control plane VMs that share a node, so that they move to a free one.")
 	flags.StringVar(&o.order, "order", "listed",

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	clienttesting "k8s.io/client-go/testing"
@@ -29,6 +30,7 @@ func newRestartRunner(o *quorum.Objects) (runner, *strings.Builder) {
 	scheme := hosting.Scheme()
 	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()) // the default one cannot track a VMI
 	cluster := fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(fixture.Namespaced(o)...).
+		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).
 		WithIndex(&coordinationv1.Lease{}, "metadata.name", func(o client.Object) []string { return []string{o.GetName()} }).Build()
 	return runner{Client: cluster, Out: out, Now: time.Now}, out
 }

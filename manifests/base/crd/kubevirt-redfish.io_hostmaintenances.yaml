@@ -64,6 +64,11 @@ spec:
                 description: AllowDowntime permits shutting down members of control
                   planes that have a single member, or no quorum.
                 type: boolean
+              deleteBarePods:
+                description: |-
+                  DeleteBarePods permits evicting pods that nothing would create again: those without a controller, and those of
+                  VMIs that have no VM and would not migrate. Otherwise a node waits until such pods are gone.
+                type: boolean
               hold:
                 default:
                   until: Released
