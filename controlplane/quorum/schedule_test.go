@@ -84,7 +84,7 @@ func releasedGuard(s *schedule, r request) func() bool {
 	return func() bool { return true }
 }
 
-func newSchedule(r *rand.Rand, agentless bool) *schedule {
+func newSchedule(r *rand.Rand, withoutPDB bool) *schedule {
 	hosts, sizes := 3+r.IntN(3), []int{3, 3, 3}[:2+r.IntN(2)]
 	if hosts == 5 && r.IntN(2) == 0 {
 		sizes[0] = 5
@@ -92,7 +92,10 @@ func newSchedule(r *rand.Rand, agentless bool) *schedule {
 	s := &schedule{World: model.New(r, hosts, sizes...), concurrency: 2 + r.IntN(2), lease: &quorum.Admissions{}}
 	s.NoDrain = true
 	for _, p := range s.Planes {
-		p.Agentless = agentless && r.IntN(3) == 0
+		p.Agentless = withoutPDB && r.IntN(3) == 0
+		if withoutPDB && r.IntN(4) == 0 {
+			p.ScaleUp()
+		}
 	}
 	for range 4 {
 		s.queued = append(s.queued, s.Names[r.IntN(hosts)])
@@ -166,13 +169,13 @@ func (s *schedule) evict(guard guardLogic) {
 }
 
 // simulateDrains returns the first violation. In half of the schedules nothing fails, and nobody may need to intervene.
-func simulateDrains(t *testing.T, guard guardLogic, agentless bool) error {
+func simulateDrains(t *testing.T, guard guardLogic, withoutPDB bool) error {
 	var disruptions, interventions int
 	defer func() {
 		t.Log(disruptions, "members were evicted;", interventions, "deadlocks after faults were reported and ended")
 	}()
 	return model.Schedules(func(r *rand.Rand) error {
-		s, faultsUntil := newSchedule(r, agentless), 30*r.IntN(2)
+		s, faultsUntil := newSchedule(r, withoutPDB), 30*r.IntN(2)
 		for tick := 0; s.Violation == nil && len(s.draining)+len(s.queued) > 0; tick++ {
 			s.Calm = tick >= faultsUntil
 			s.Tick()

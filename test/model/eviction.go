@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,11 +15,16 @@ import (
 func (w *World) Evict(vmi types.UID) {
 	for _, p := range w.Planes {
 		for i := range p.Machines {
-			if m := &p.Machines[i]; m.Instance == vmi && m.Power == Running && (p.Agentless || w.pdbAllows(p, m)) {
+			if m := &p.Machines[i]; m.Instance == vmi && m.Power == Running && (p.bypassesPDB() || w.pdbAllows(p, m)) {
 				w.Stop(p, m)
 			}
 		}
 	}
+}
+
+// bypassesPDB is true if the PDB can never be met, so that the controller deletes the pods that the guard lets go.
+func (p *Plane) bypassesPDB() bool {
+	return p.Agentless || slices.ContainsFunc(p.Machines[:], func(m Machine) bool { return m.Blank })
 }
 
 func (w *World) pdbAllows(p *Plane, m *Machine) bool {
@@ -53,7 +59,7 @@ func (w *World) Stop(p *Plane, m *Machine) {
 		size, voters := 1, 0
 		for i := range p.Machines {
 			other := &p.Machines[i]
-			if other == m || other.Power == Absent || other.Left {
+			if other == m || other.Power == Absent || other.Left || other.Blank {
 				continue
 			}
 			w.Check(!other.disrupted, "two members are disrupted")
@@ -106,7 +112,8 @@ func (w *World) group(p *Plane, seen *[5]Machine, tick int) *quorum.Group {
 var anyNode = &corev1.Pod{}
 
 func (m *Machine) member(tick int) *quorum.Member {
-	seen := &quorum.Member{VMIUID: m.Instance, Node: m.Host, Installed: true, Pod: anyNode, Unschedulable: m.Power == Pending}
+	seen := &quorum.Member{VMIUID: m.Instance, Node: m.Host, Pod: anyNode, Unschedulable: m.Power == Pending}
+	seen.Installed, seen.Unjoined = !m.Blank, m.Blank
 	switch readyTick := max(m.ready, m.etcdHealthy); {
 	case m.Left:
 		seen.Phase = v1alpha1.MemberLeaving

@@ -89,6 +89,8 @@ type Machine struct {
 	Template, Runs int
 	// Left is true after removal from etcd. Deleted is true while the VM terminates.
 	Left, Deleted bool
+	// Blank is true for the member of a scale-up that nobody installs. It stays off and has no vote.
+	Blank bool
 
 	// Ticks at which it last started or stopped, passes its probe, passes the target check, starts voting, finishes
 	// migrating, and last voted.
@@ -117,6 +119,16 @@ func New(r *rand.Rand, hosts int, sizes ...int) *World {
 		w.Planes = append(w.Planes, p)
 	}
 	return w
+}
+
+// ScaleUp raises a control plane to five members, and leaves the new ones blank.
+func (p *Plane) ScaleUp() {
+	p.MinAvailable = len(p.Machines) - 1
+	for i := range p.Machines {
+		if p.Machines[i].Power == Absent {
+			p.Machines[i] = Machine{Power: Off, Blank: true}
+		}
+	}
 }
 
 // Now returns the simulated time.
@@ -189,7 +201,7 @@ func (w *World) advance(p *Plane, m *Machine) {
 	wasLost := m.lost
 	m.lost = m.Host != "" && m.Host == w.lost
 	switch {
-	case m.lost:
+	case m.lost, m.Blank:
 	case m.Deleted && w.tick > m.changed+1:
 		*m = Machine{}
 	case m.Deleted:
