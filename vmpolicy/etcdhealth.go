@@ -30,7 +30,7 @@ func (p *controlPlane) checkEtcdHealth() []problem {
 	case holdsDrains && isLimited:
 		return []problem{{RuleEtcdHealth, held, "the connection lacks permissions in the target cluster, so run: " + connect}}
 	case holdsDrains && showsOnlyNodes:
-		return []problem{{RuleEtcdHealth, held, "the target cluster shows only its nodes, so add this rule to spec.acceptedRules to rely on those"}}
+		return []problem{{RuleEtcdHealth, held, "the target cluster shows only its nodes, so add this rule to spec.acceptedRules"}}
 	case unprobed == nil:
 		return nil
 	case !p.isConnected():
