@@ -50,6 +50,11 @@ func findAll(pattern, text string) (found []string) {
 	return found
 }
 
+// expectedLabels returns the labels of the alert in each case that expects it to fire.
+func expectedLabels(cases, alert string) []string {
+	return findAll(`(?m)^ +- \{value: 1, labels: '\{alertname="`+alert+`"(.*)`, cases)
+}
+
 func promtool(t *testing.T, args ...string) {
 	t.Helper()
 	path := os.Getenv("PROMTOOL")
@@ -73,12 +78,27 @@ func TestEveryAlertHasACaseWithItsNamespaceAndTheLabelsThatItDescribes(t *testin
 	for _, component := range components {
 		cases := readFile(t, filepath.Join("testdata", component+".yaml"))
 		for _, r := range readRules(t, component) {
-			expected := findAll(`(?m)^ +- \{value: 1, labels: '\{alertname="`+r.Alert+`"(.*)`, cases)
+			expected := expectedLabels(cases, r.Alert)
 			require.NotEmpty(t, expected, "no case expects %s", r.Alert)
 			require.Subset(t, findAll(`(\w+)=`, strings.Join(expected, "")), findAll(`\$labels\.(\w+)`, r.Annotations["description"]), r.Alert)
 			for _, labels := range expected {
 				require.Regexp(t, `\bnamespace="`, labels, "Alertmanager cannot route %s", r.Alert)
 			}
+		}
+	}
+}
+
+func TestEveryAlertAboutAControlPlaneHasTheLabelThatTheTeamGuideRoutesBy(t *testing.T) {
+	matchers := findAll(`matchers: \[\{name: (\w+), matchType: "=", value: cp1\}\]`, readFile(t, "../../docs/guides/team.md"))
+	require.Len(t, matchers, 1)
+	cases := readFile(t, filepath.Join("testdata", "controller.yaml"))
+	rules := slices.DeleteFunc(readRules(t, "controller"), func(r rule) bool {
+		return !strings.Contains(r.Expr, "kubevirt_redfish_control_plane_")
+	})
+	require.NotEmpty(t, rules)
+	for _, r := range rules {
+		for _, labels := range expectedLabels(cases, r.Alert) {
+			require.Contains(t, labels, " "+matchers[0]+`="cp1"`, "the team would not get %s", r.Alert)
 		}
 	}
 }
