@@ -41,7 +41,7 @@ type request struct {
 	unguarded bool
 	// isLate is true for an eviction that was carried out after the guard may have stopped counting it.
 	isLate bool
-	// The observer sets these. landed is when it took a member down. racesOthers is true if it is late, and no PDB stood behind it.
+	// The observer sets these. landed is when it took a member down. racesOthers is true if it is late, and its PDB was upset meanwhile.
 	landed      revision
 	racesOthers bool
 }

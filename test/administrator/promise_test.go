@@ -86,10 +86,11 @@ func (a *administrator) evictBesideBlank(args []string) {
 	}
 }
 
-// affordableBlanks returns the members that are off and have never run, if all others are healthy and can spare one.
+// affordableBlanks returns the members that are off and have never run, if all others are healthy and can spare one. Only a
+// target cluster can show that they have no Node.
 func (o *observer) affordableBlanks(plane string) (names []string) {
 	p, vcp := o.planes[plane], o.objects.live(memberRef(kindVCP, plane))
-	if vcp == nil || len(p.voters()) < 3 {
+	if vcp == nil || !p.connected || len(p.voters()) < 3 {
 		return nil
 	}
 	for i, m := range p.members {

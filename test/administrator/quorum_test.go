@@ -107,7 +107,7 @@ func (o *observer) trackAvailability(p *plane, m *member, s *snapshot) {
 	if r.unguarded = r.unguarded || o.guarded > r.began; r.unguarded {
 		r.known = min(r.known, o.stored)
 	}
-	r.landed, r.racesOthers = o.now, r.isLate && !p.hasSoundBudget(r)
+	r.landed, r.racesOthers = o.now, r.isLate && p.budgetUpset > r.known
 	if m.votes() && m.installation != nil && o.isProtected(p, m, r) {
 		m.disrupted = true
 		o.checkDisruption(p, m, r)
@@ -146,16 +146,13 @@ func (o *observer) isGuardedDeletion(m *member, r *request) bool {
 	return n != nil && n.drainingReady <= r.began && o.guarded <= r.began && !r.unguarded
 }
 
-// hasSoundBudget reports whether the product's PDB stood behind an eviction. That of unmanaged VMs is not the product's.
-func (p *plane) hasSoundBudget(r *request) bool { return !p.unmanaged && p.budgetUpset <= r.known }
-
-// isProtected reports whether the product promises to refuse an unsafe request.
+// isProtected reports whether the product promises to refuse an unsafe request. The PDB of unmanaged VMs is not the product's.
 func (o *observer) isProtected(p *plane, m *member, r *request) bool {
 	vmi := o.objects[memberRef(kindVMI, m.name)]
 	if vmi == nil || o.overridden[[2]string{vmi.node, p.name}] > r.known || p.declared > r.known {
 		return false
 	}
-	return !r.unguarded || p.hasSoundBudget(r)
+	return !r.unguarded || !p.unmanaged && p.budgetUpset <= r.known
 }
 
 // checkDisruption does not count a fault against the product if it came too late to be seen.

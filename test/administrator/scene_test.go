@@ -14,7 +14,7 @@ type scene struct {
 type need int
 
 const (
-	// connection: only a target cluster shows the fault.
+	// connection: only a target cluster shows the fault, or that a member has no Node.
 	connection need = 1 << iota
 	// threeMembers: a second member that goes down ends quorum.
 	threeMembers
@@ -61,10 +61,10 @@ var scenes = []scene{
 		resetB + "; uncordon; await-checks P; " + resetB + "; power-on A; power-on B"},
 	{threeMembers, "hang B; stabilize P " + slowStabilization + "; await-checks P; " + resetA + "; " +
 		"stabilize P " + stabilization + "; " + resetB + "; power-on A; power-on B"},
-	{threeMembers | noRoom, "add-blank P; await-checks P; evict-beside-blank A; evict B; uncordon"},
+	{connection | threeMembers | noRoom, "add-blank P; await-checks P; evict-beside-blank A; evict B; uncordon"},
 	// The controller deletes the pods, because the PDB counts the blank members.
-	{threeMembers | noRoom, "add-blank P; await-checks P; add-webhook P deletions 8s; empty A " + marks + " evict; linger; " +
-		"empty B " + marks + " evict|delete; " + resetB + slowEnd + "; power-on B"},
+	{connection | threeMembers | noRoom, "add-blank P; await-checks P; add-webhook P deletions 8s; " +
+		"empty A " + marks + " evict; linger; empty B " + marks + " evict|delete; " + resetB + slowEnd + "; power-on B"},
 }
 
 // sceneOdds is the number of other steps for each scene.
