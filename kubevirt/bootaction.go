@@ -30,8 +30,8 @@ type bootActions struct {
 type bootActionRequest struct {
 	media.BootRequest
 	Reset redfish.ResetType
-	// CheckConsent returns an error if the live machine has a risk that the request has not accepted.
-	CheckConsent func(*model.Machine) error
+	// Admit returns an error if the live machine has a risk that the request has not accepted, or reset protection refuses it.
+	Admit func(*model.Machine) error
 }
 
 // Begin checks a request against the live machine and stores it on the VM, from where the reconciler continues. It returns
@@ -92,7 +92,7 @@ func (r *bootActions) check(ctx context.Context, m *model.Machine, request *boot
 		return media.StagedImage{}, plan.Conflict("The VM is already starting from another image. Wait for that task, or cancel it.")
 	}
 	// This comes first, so that a client whose VM has started since it asked its user learns of the risk GuestRunning.
-	if err := request.CheckConsent(m); err != nil {
+	if err := request.Admit(m); err != nil {
 		return media.StagedImage{}, err
 	}
 	if rejection := plan.BootActionRejection(m, request.Reset); rejection.Exists() {

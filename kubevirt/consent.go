@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/consent"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
@@ -45,71 +44,6 @@ func (b *Backend) withConfirmedDisks(ctx context.Context, m *model.Machine) (*mo
 		return m.WithoutUnusedDisks(), err
 	}
 	return m, err
-}
-
-// resetRequest is a reset, or that of a BootImage, with the risks that its client has accepted.
-type resetRequest struct {
-	resetType redfish.ResetType
-	accepted  risk.Accepted
-	// decide returns the refusal of a request that lacks consent, or nil.
-	decide func(context.Context, consent.Check, *model.Machine) error
-}
-
-func newResetRequest(resetType redfish.ResetType, accepted risk.Accepted) resetRequest {
-	return resetRequest{resetType, accepted, func(_ context.Context, check consent.Check, m *model.Machine) error {
-		return consent.Refusal(check.Reset(m, resetType))
-	}}
-}
-
-// newBootRequest detects KubeVirt's capabilities for a request with a list, since some risks depend on them.
-func (b *Backend) newBootRequest(resetType redfish.ResetType, accepted risk.Accepted, decide func(consent.Check, *model.Machine) error) resetRequest {
-	return resetRequest{resetType, accepted, func(ctx context.Context, check consent.Check, m *model.Machine) error {
-		if accepted != nil {
-			caps, err := b.client.Capabilities(ctx, m)
-			if err != nil {
-				return b.client.ClassifyError(plan.Call{}, err)
-			}
-			check.Capabilities = &caps
-		}
-		return decide(check, m)
-	}}
-}
-
-// checkConsent returns an error unless the request may go ahead on the live machine. It claims nothing.
-func (s *system) checkConsent(ctx context.Context, m *model.Machine, request resetRequest) error {
-	var count *liveCount
-	if request.mustKeepQuorum(m) {
-		var err error
-		if m, count, err = s.countMembers(ctx, m.ControlPlane(), request); err != nil {
-			return err
-		}
-	}
-	switch {
-	case count != nil:
-		return s.checkCount(ctx, count, request)
-	case request.mustKeepQuorum(m):
-		return apply.Retryable(apply.Contended(nil))
-	}
-	check, m, err := s.backend.consentCheck(ctx, m, request.accepted)
-	if err != nil {
-		return err
-	}
-	return request.decide(ctx, check, m)
-}
-
-// checkCount applies reset protection and the request's list to a member that has been counted. A client with a list
-// learns of all its unaccepted risks at once.
-func (s *system) checkCount(ctx context.Context, count *liveCount, request resetRequest) error {
-	refusal := s.enforceProtection(count, request)
-	check, m, err := s.backend.consentCheck(ctx, count.member, request.accepted)
-	if err != nil {
-		return err
-	}
-	check.UnknownMembers = count.unknown
-	if err := request.decide(ctx, check, m.WithQuorum(count.quorum)); err != nil {
-		return err
-	}
-	return refusal
 }
 
 // checkInsertion returns the refusal of an insertion into the live machine that lacks consent, or nil.

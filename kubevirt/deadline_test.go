@@ -82,7 +82,7 @@ func TestResetWarnsAfterWaitingForTheOtherMembers(t *testing.T) {
 			b := newInMemoryBackend(t, stalledAPI{}, member)
 			b.ShowTimeout = cmp.Or(showTimeout, b.ShowTimeout)
 			start := time.Now()
-			require.Contains(t, b.disruptionWarning(t.Context(), member, redfish.ResetForceOff), "other members is unknown")
+			require.Contains(t, b.forceOffWarning(t, member), "other members is unknown")
 			require.Equal(t, want, time.Since(start))
 		})
 	}

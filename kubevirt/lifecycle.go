@@ -165,25 +165,27 @@ func (b *Backend) takeStep(ctx context.Context, m *model.Machine, step plan.Step
 // bootImage applies a KubeVirt.BootImage. It repeats the checks whose results can have changed during the import.
 func (b *Backend) bootImage(ctx context.Context, m *model.Machine, in plan.Input) error {
 	action := m.BootAction()
-	request := b.newBootRequest(action.Reset, action.Accepted, consent.Check.PendingBoot)
+	request := newBootRequest(action.Reset, action.Accepted, consent.Check.PendingBoot)
 	// Whoever sees the VM can read a refusal in its task, so that must name no other VM.
-	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b, live: true}
-	if err := withoutGrants.checkConsent(ctx, m, request); err != nil {
+	withoutGrants := &system{Snapshot: store.Snapshot{Machine: m}, backend: b}
+	admitted, err := withoutGrants.admit(ctx, m, request)
+	if err != nil {
 		return err
 	}
 	if err := b.bootActions.CheckData(ctx, m, action.OverwriteData); err != nil {
 		return err
 	}
-	m, release, err := withoutGrants.claimReset(ctx, request)
-	if err != nil {
+	turn := resetTurn{backend: b}
+	if m, err = turn.take(ctx, m, admitted); err != nil {
 		return err
 	}
+	b.logRiskyReset(m, request, admitted.peers)
 	in.Now = b.Now() // the checks take time
 	m = b.store.WithDiskHistory(m)
 	err = b.takeStep(ctx, m, plan.Again(plan.BootActionRule, m, in))
 	isOutcomeKnown := err == nil || kubeapi.IsConflict(err) || kubeapi.IsPermanent(err) || kubeapi.IsTemporary(err)
 	if isOutcomeKnown {
-		release(ctx, err)
+		turn.claim.Release(ctx, err)
 	}
 	return err
 }

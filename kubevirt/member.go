@@ -2,32 +2,11 @@ package kubevirt
 
 import (
 	"context"
-	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
-	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
-	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
-
-// quorumReadTimeout keeps a read that only informs from holding up the fencing of a member.
-const quorumReadTimeout = 2 * time.Second
-
-// disruptionWarning says why the control plane cannot spare the live machine m for this reset, or returns "". Call it
-// before the reset. It reads the other members live, and a failure of that is a warning too.
-func (b *Backend) disruptionWarning(ctx context.Context, m *model.Machine, resetType redfish.ResetType) string {
-	if !isDisruptive(resetType) || !render.CanDisrupt(m) {
-		return ""
-	}
-	ctx, cancel := context.WithTimeout(ctx, max(quorumReadTimeout, b.ShowTimeout))
-	defer cancel()
-	quorum, err := b.client.ReadQuorum(ctx, m)
-	if err != nil {
-		b.Logger.Warn("failed to read the members of a control plane", "system", m.EnhancedID(), "namespace", m.Namespace, "err", err)
-	}
-	return render.DisruptionWarning(m, quorum)
-}
 
 // claims returns nil if the service may not read the namespace's PVCs.
 func (b *Backend) claims(namespace string) model.Claims {

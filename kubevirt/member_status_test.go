@@ -77,6 +77,15 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 }
 
+// forceOffWarning returns the warning that a standard ForceOff of m would get.
+func (b *Backend) forceOffWarning(t *testing.T, m *model.Machine) string {
+	t.Helper()
+	s := &system{Snapshot: store.Snapshot{Machine: m}, backend: b}
+	admitted, err := s.admit(t.Context(), m, newResetRequest(redfish.ResetForceOff, nil))
+	require.NoError(t, err)
+	return admitted.warning
+}
+
 func TestResetWarningRestsOnLiveReads(t *testing.T) {
 	t.Parallel()
 	s, b := startProtectedMembers(t, "Off")
@@ -85,10 +94,11 @@ func TestResetWarningRestsOnLiveReads(t *testing.T) {
 		require.NoError(t, err)
 		return warning
 	}
-	require.Empty(t, b.disruptionWarning(t.Context(), b.systemNamed(t, "prod-0").Machine, redfish.ResetForceOff))
+	member := b.systemNamed(t, "prod-0").Machine
+	require.Empty(t, b.forceOffWarning(t, member))
 
 	remove := s.Faults().Add(sim.Rule{Resource: "virtualmachines", Verb: "list", Status: http.StatusInternalServerError})
-	require.Contains(t, b.disruptionWarning(t.Context(), b.systemNamed(t, "prod-0").Machine, redfish.ResetForceOff), "unknown")
+	require.Contains(t, b.forceOffWarning(t, member), "unknown")
 	remove()
 
 	b.waitForCapabilities(t) // after a conflict, the detection would read the halted VM into the cache
@@ -113,7 +123,7 @@ func TestVMThatOnlyHasTheLabelCountsForItselfButNotForTheMembers(t *testing.T) {
 	const want = "it needs 3 of its 4 members, and no other is known to be healthy"
 	other := b.systemNamed(t, "prod-0")
 	require.Contains(t, other.Describe().KubeVirt.Member.DisruptionWarning, want)
-	require.Contains(t, b.disruptionWarning(t.Context(), other.Machine, redfish.ResetForceOff), want)
+	require.Contains(t, b.forceOffWarning(t, other.Machine), want)
 }
 
 func TestQuorumFollowsVMsThatJoinAndLeave(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
@@ -18,68 +19,108 @@ func (s *system) Reset(ctx context.Context, resetType redfish.ResetType, accepte
 	if err := s.authorize(ctx, resetAccess[resetType]...); err != nil {
 		return "", "", err
 	}
-	request := newResetRequest(resetType, accepted)
-	reset, err := s.beginReset(ctx, request)
+	m, err := s.readLive(ctx)
 	if err != nil {
 		return "", "", err
 	}
-	warning = s.backend.resetWarning(ctx, reset, resetType)
-	m := reset.machine
-	if !m.IsVM(s.VM.UID) {
-		err = redfish.ErrNotFound
-	} else if m, err = s.backend.migrateLegacyNow(ctx, m, true); err == nil {
-		task, err = s.performReset(ctx, m, request)
+	r := &reset{system: s, request: newResetRequest(resetType, accepted), turn: resetTurn{backend: s.backend}}
+	if r.initial, err = r.prepare(ctx, m); err != nil {
+		return "", "", err
 	}
-	reset.claim.Release(ctx, err)
-	return task, warning, err
+	err = r.perform(ctx)
+	r.turn.claim.Release(ctx, err)
+	return r.task, r.warning, err
 }
 
-// performReset executes a reset. One that is refused leaves the VMI as it was.
-func (s *system) performReset(ctx context.Context, initial *model.Machine, request resetRequest) (task redfish.TaskID, err error) {
-	b := s.backend
-	resetType := request.resetType
-	if plan.StartsVM(initial, resetType, b.client.PowerPermissions(initial.Namespace)) && len(plan.ImportRetries(initial)) > 0 {
-		if err := s.checkConsent(ctx, initial, request); err != nil { // the new import may load an installer
-			return "", err
-		}
-		if initial, err = b.media.RetryImports(ctx, initial); err != nil {
-			return "", err
-		}
+// reset holds what outlasts the attempts of one ComputerSystem.Reset.
+type reset struct {
+	system  *system
+	request resetRequest
+	// initial is the live machine before the first attempt.
+	initial *model.Machine
+	turn    resetTurn
+	// wasAdmitted is true once an attempt has got as far as its plan. The warning is that attempt's, since a later one may find
+	// the member stopping.
+	wasAdmitted bool
+	warning     string
+	task        redfish.TaskID
+}
+
+// prepare migrates legacy state, and imports again the images that a start needs. Few VMs need either. A reset that is
+// refused does neither, because the first ends a legacy pending start, and the second may load an installer.
+func (r *reset) prepare(ctx context.Context, m *model.Machine) (*model.Machine, error) {
+	b := r.system.backend
+	retriesImports := func(m *model.Machine) bool {
+		return len(plan.ImportRetries(m)) > 0 && plan.StartsVM(m, r.request.resetType, b.client.PowerPermissions(m.Namespace))
 	}
-	task, err = s.retryReset(ctx, initial, request)
+	if m.LegacySince.IsZero() && !retriesImports(m) {
+		return m, nil
+	}
+	if _, err := r.system.admit(ctx, m, r.request); err != nil {
+		return nil, err
+	}
+	m, err := b.migrateLegacyNow(ctx, m, true)
+	if err != nil || !retriesImports(m) {
+		return m, err
+	}
+	return b.media.RetryImports(ctx, m)
+}
+
+// maxMemberAttempts lets the resets of a whole control plane take turns. Each may lose the claim to, and then wait for, those
+// before it.
+const maxMemberAttempts = 2 * apply.MaxAttempts
+
+// perform executes the reset. One that is refused leaves the VMI as it was.
+func (r *reset) perform(ctx context.Context) error {
+	b := r.system.backend
+	attempts := apply.MaxAttempts
+	if r.request.dependsOnQuorum(r.initial) {
+		attempts = maxMemberAttempts
+	}
+	taskID := b.NewID()
+	attempt := func(m *model.Machine) error { return r.attempt(ctx, m, taskID) }
+	err := b.client.RetryUpTo(ctx, attempts, r.initial, attempt)
 	refused := errors.Is(err, redfish.ErrConflict) || errors.Is(err, redfish.ErrForbidden) || errors.Is(err, kubeapi.ErrPostponed)
-	if refused && plan.IsForced(resetType) && b.client.RestoreGracePeriod(ctx, initial) {
-		return s.retryReset(ctx, b.store.Get(initial.Key), request) // the refusal has just ended
+	mayHaveForced := r.wasAdmitted && plan.IsForced(r.request.resetType)
+	if !refused || !mayHaveForced || !b.client.RestoreGracePeriod(ctx, r.initial) {
+		return err
 	}
-	return task, err
+	// The cluster's refusal has just ended.
+	if r.initial = b.store.Get(r.initial.Key); !r.initial.IsVM(r.system.VM.UID) {
+		return redfish.ErrNotFound
+	}
+	return b.client.RetryUpTo(ctx, attempts, r.initial, attempt)
 }
 
-// retryReset plans again after a conflict or a denial that has a fallback.
-func (s *system) retryReset(ctx context.Context, initial *model.Machine, request resetRequest) (task redfish.TaskID, err error) {
-	b := s.backend
-	resetType := request.resetType
-	if !initial.HasVM() {
-		return "", redfish.ErrNotFound
+// attempt admits, claims, plans and writes the reset of the live machine m. A conflict, or a denial that has a fallback, repeats
+// all of that.
+func (r *reset) attempt(ctx context.Context, m *model.Machine, taskID string) error {
+	b := r.system.backend
+	resetType := r.request.resetType
+	if m = b.catchUp(ctx, m, resetType); !m.IsVM(r.initial.VM.UID) {
+		return redfish.ErrNotFound
 	}
-	id := b.NewID()
-	err = b.client.Retry(ctx, initial, func(m *model.Machine) error {
-		if m = b.catchUp(ctx, m, resetType); !m.IsVM(initial.VM.UID) {
-			return redfish.ErrNotFound
-		}
-		if isRestartType(resetType) && hasRestarted(initial, m) {
-			return nil
-		}
-		if err := s.checkConsent(ctx, m, request); err != nil {
-			return err
-		}
-		p, err := b.client.ExecuteReset(ctx, m, resetType, b.resetInput(ctx, m, id))
-		if err != nil {
-			return err
-		}
-		task = b.awaitPlan(ctx, m, p)
+	if isRestartType(resetType) && hasRestarted(r.initial, m) {
 		return nil
-	})
-	return task, err
+	}
+	admitted, err := r.system.admit(ctx, m, r.request)
+	if err != nil {
+		return err
+	}
+	if m, err = r.turn.take(ctx, m, admitted); err != nil {
+		return err
+	}
+	if !r.wasAdmitted {
+		r.wasAdmitted = true
+		r.warning = admitted.warning
+		b.logRiskyReset(m, r.request, admitted.peers)
+	}
+	p, err := b.client.ExecuteReset(ctx, m, resetType, b.resetInput(ctx, m, taskID))
+	if err != nil {
+		return err
+	}
+	r.task = b.awaitPlan(ctx, m, p)
+	return nil
 }
 
 func (b *Backend) resetInput(ctx context.Context, m *model.Machine, taskID string) plan.ResetInput {

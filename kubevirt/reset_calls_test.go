@@ -45,6 +45,7 @@ func describeCall(r *http.Request) string {
 // Each member has two disks.
 func TestAPICallsOfAMembersReset(t *testing.T) {
 	t.Parallel()
+	const snapshot = "vm vmi vm* vmi* pods* "
 	const stop, claimedStop = "PUT:vm/prod-1/stop", "PATCH:vm/prod-0 PUT:vm/prod-1/stop PATCH:vm/prod-0"
 	for name, c := range map[string]struct {
 		protection string
@@ -52,11 +53,10 @@ func TestAPICallsOfAMembersReset(t *testing.T) {
 		accepted   risk.Accepted
 		want       string
 	}{
-		"default protection": {"Warn", redfish.ResetForceOff, nil, "vm* vmi* pods* " + claimedStop},
-		"no protection":      {"Off", redfish.ResetForceOff, nil, "vm vmi vm* vmi* " + stop},
-		"an empty list": {"Warn", redfish.ResetForceOff, acceptNothing,
-			"vm* vmi* pods* pvc pvc PATCH:vm/prod-0 vm* vmi* pods* pvc pvc PUT:vm/prod-1/stop PATCH:vm/prod-0"},
-		"QuorumLoss accepted": {"Warn", redfish.ResetForceOff, risk.Accepted{risk.QuorumLoss}, "vm* vmi* pvc pvc pvc pvc " + stop},
+		"default protection":  {"Warn", redfish.ResetForceOff, nil, snapshot + claimedStop},
+		"no protection":       {"Off", redfish.ResetForceOff, nil, snapshot + stop},
+		"an empty list":       {"Warn", redfish.ResetForceOff, acceptNothing, snapshot + "pvc pvc " + claimedStop},
+		"QuorumLoss accepted": {"Warn", redfish.ResetForceOff, risk.Accepted{risk.QuorumLoss}, snapshot + "pvc pvc " + stop},
 		"no disruption":       {"Warn", redfish.ResetOn, nil, "vm vmi"},
 	} {
 		t.Run(name, func(t *testing.T) {

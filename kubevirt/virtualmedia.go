@@ -7,6 +7,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/media"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/render"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
@@ -32,15 +33,19 @@ func (s *system) BootImage(ctx context.Context, medium redfish.Medium, resetType
 		return "", oem.BootImageWarnings{}, err
 	}
 	options = options.WithOneConsent()
-	reset := s.backend.newBootRequest(resetType, options.Accepted, func(check consent.Check, m *model.Machine) error {
+	reset := newBootRequest(resetType, options.Accepted, func(check consent.Check, m *model.Machine) error {
 		return consent.Refusal(check.BootImage(m))
 	})
-	warning, err := s.checkReset(ctx, m, reset) // it spares the import; the restart is checked again
-	if err != nil {
-		return "", oem.BootImageWarnings{}, err
+	var warning string
+	if reset.disruptsMember(m) { // for the repetition of a running request, which is not admitted again
+		warning = render.DisruptionWarning(m, m.Quorum)
 	}
 	request := &bootActionRequest{BootRequest: media.BootRequest{BootImageOptions: options, Medium: medium}, Reset: resetType}
-	request.CheckConsent = func(m *model.Machine) error { return s.checkConsent(ctx, m, reset) }
+	request.Admit = func(m *model.Machine) error { // a refusal spares the import; the restart is admitted again
+		admitted, err := s.admit(ctx, m, reset)
+		warning = admitted.warning
+		return err
+	}
 	task, err := s.backend.bootActions.Begin(ctx, m, request)
 	return task, oem.BootImageWarnings{Disruption: warning, Unchecked: request.Check.Warning()}, err
 }

@@ -13,21 +13,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 )
 
-// ReadQuorum counts m as it is, and the other members of its control plane as [Client.ReadMembers] finds them.
-func (c *Client) ReadQuorum(ctx context.Context, m *model.Machine) (model.Quorum, error) {
-	members, err := c.ReadMembers(ctx, m.Namespace, m.ControlPlane())
-	if err != nil {
-		return model.Quorum{}, err
-	}
-	machines := []*model.Machine{m}
-	for _, other := range members {
-		if other.Key != m.Key {
-			machines = append(machines, other.Machine)
-		}
-	}
-	return model.CountQuorum(machines).For(m, machines), nil
-}
-
 // launcherPod holds what shows whether a guest's pod has been evicted.
 type launcherPod struct {
 	Metadata metav1.ObjectMeta

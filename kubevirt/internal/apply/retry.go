@@ -44,10 +44,15 @@ func IsRetryable(err error) bool { return errors.As(err, new(retryableError)) }
 // Retry runs attempt on m, and on newer versions of the same VM for as long as its error is [Retryable]. A conflict in the
 // last attempt is returned only if the VM has not changed since. Otherwise it says nothing about the current state, and
 // the client is asked to retry.
-func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) error) (err error) {
+func (c *Client) Retry(ctx context.Context, m *model.Machine, attempt func(*model.Machine) error) error {
+	return c.RetryUpTo(ctx, MaxAttempts, m, attempt)
+}
+
+// RetryUpTo is [Client.Retry] with another limit than [MaxAttempts].
+func (c *Client) RetryUpTo(ctx context.Context, attempts int, m *model.Machine, attempt func(*model.Machine) error) (err error) {
 	uid := m.VM.UID
 	var attempted *model.Machine
-	for range MaxAttempts {
+	for range attempts {
 		if err = attempt(m); !IsRetryable(err) {
 			return err
 		}

@@ -14,12 +14,12 @@ func (m *Machine) Protection() Protection {
 // HasResetProtection is false for a member that is down, so that it can always be fenced.
 func (m *Machine) HasResetProtection() bool {
 	isAnnotatedMember := m.ControlPlane() != "" && m.VM.Protection != ProtectionOff
-	if !isAnnotatedMember {
-		return false
-	}
 	// A guest that is warming up may hang in its boot, like one that has yet to pass its probe.
-	return m.IsReady() && !m.IsWarmingUp() && m.MemberPhase().IsUp()
+	return isAnnotatedMember && m.LooksUp() && !m.IsWarmingUp()
 }
+
+// LooksUp reports whether the member is ready, and nothing shows that it has failed or is going down. m may be nil.
+func (m *Machine) LooksUp() bool { return m.IsReady() && m.MemberPhase().IsUp() }
 
 // MayRefuseReset reports whether the state of the other voters can make reset protection refuse to take m down.
 func (m *Machine) MayRefuseReset() bool {

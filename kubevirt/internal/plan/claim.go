@@ -14,5 +14,7 @@ func ClaimOps(m *model.Machine, version uint64, claim string) []Operation {
 	return append(ops, Operation{Op: "add", Path: annotationPath(markers.ResetClaim), Value: claim})
 }
 
-// ReleaseClaimOps removes a reset claim unless another has replaced it.
-func ReleaseClaimOps(claim string) []Operation { return annotationOps(markers.ResetClaim, claim, "") }
+// ReleaseClaimOps removes a reset claim unless another has replaced it. It leaves remaining in its place, unless that is "".
+func ReleaseClaimOps(claim, remaining string) []Operation {
+	return annotationOps(markers.ResetClaim, claim, remaining)
+}
