@@ -66,7 +66,7 @@ type standing struct {
 	waiting revision
 	// isOffBehindDrain is true from a power-off after the controller has seen it wait, until that drain ends.
 	isOffBehindDrain bool
-	// mayAwait holds the nodes that were drained while it was down and meant to run, since it last was healthy.
+	// mayAwait holds the nodes that were drained while it ran on them, or was down and meant to run, since it last was healthy.
 	mayAwait []string
 	// harmless: it is healthy, off or no part of the control plane, so it is no reason to refuse the reset of another.
 	harmless revision
@@ -108,10 +108,10 @@ func (o *observer) trackStanding(p *plane, m *member) {
 	isGone := m.isDismissed && vm == nil && !m.hasNode
 	hasClone := o.objects[memberRef(kindVM, m.name+cloneSuffix)] != nil
 
-	o.trackWaiting(p, m, vm, phase)
 	if isHealthy {
 		s.mayAwait = nil
 	}
+	o.trackWaiting(p, m, vm, phase)
 	isOff = isOff && !slices.ContainsFunc(s.mayAwait, o.isAway)
 	s.healthy = o.since(s.healthy, isHealthy)
 	s.protected = o.since(s.protected, isHealthy || isStabilizing)
@@ -124,11 +124,11 @@ func (o *observer) trackStanding(p *plane, m *member) {
 // imitate the scheduler, so it is certain only of the node that the member has left.
 func (o *observer) trackWaiting(p *plane, m *member, vm *snapshot, phase string) {
 	s := &m.standing
-	if vm != nil && !vm.halted && (m.down != never || m.absent != never) {
-		for name, n := range o.nodes {
-			if n.draining != never && !slices.Contains(s.mayAwait, name) {
-				s.mayAwait = append(s.mayAwait, name)
-			}
+	for name, n := range o.nodes {
+		// A controller that has missed how a member left a drained node has to assume an eviction.
+		mayWait := vm != nil && (name == m.node && m.absent == never || !vm.halted && m.down != never)
+		if mayWait && n.draining != never && !slices.Contains(s.mayAwait, name) {
+			s.mayAwait = append(s.mayAwait, name)
 		}
 	}
 	isTaken := slices.ContainsFunc(p.members, func(other *member) bool {

@@ -93,6 +93,10 @@ var resetStories = map[string]struct {
 	"another was powered off while it ran on a drained node": {before: func(s *story) {
 		s.setDraining("east-1", true)
 		s.halt("east-1")
+	}},
+	"another was powered off while some other node was drained": {before: func(s *story) {
+		s.setDraining("east-2", true)
+		s.halt("east-1")
 	}, want: accept},
 	"it is stabilizing, and another has a dead etcd": {before: func(s *story) {
 		s.fail("east-1", "Unhealthy")
