@@ -147,7 +147,7 @@ func closedNodesFor(hosts quorum.Nodes, g *quorum.Group, m *quorum.Member) []str
 		return nil
 	}
 	return slices.DeleteFunc(hosts.AwaitedNodes(g, m), func(name string) bool {
-		return !quorum.Nodes{name: quorum.ReopenedNode(hosts[name])}.Spare(g, m)
+		return !quorum.Nodes{name: quorum.NodeForLatecomers(hosts[name])}.Spare(g, m)
 	})
 }
 

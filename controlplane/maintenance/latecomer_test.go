@@ -1,6 +1,7 @@
 package maintenance
 
 import (
+	"fmt"
 	"log/slog"
 	"net/http"
 	"testing"
@@ -57,6 +58,7 @@ func resolveOnce(t *testing.T, r *memberMover) (placed []string) {
 	for i := range pods.Items {
 		if pod := &pods.Items[i]; quorum.ToleratesCordon(pod) {
 			require.Subset(t, pod.Spec.Tolerations, quorum.LatecomerTolerations())
+			require.NotContains(t, fmt.Sprint(pod.Spec.Tolerations), "karpenter")
 			placed = append(placed, client.ObjectKeyFromObject(pod).String())
 		}
 	}
@@ -72,6 +74,11 @@ func TestDeadlockLetsOnePendingMemberStartOnABlockedNode(t *testing.T) {
 		"no drain": {func(h quorum.Nodes) { h["host-0"].Spec.Unschedulable, h["host-1"].Spec.Unschedulable = false, false }, nil},
 		"a NodeMaintenance whose node was uncordoned": {
 			func(h quorum.Nodes) { h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{nodeMaintenanceTaint}} }, []string{"east/launcher-prod-0"},
+		},
+		"Karpenter would shut the node down under a member that tolerates its taint": {
+			func(h quorum.Nodes) {
+				h["host-0"].Spec = corev1.NodeSpec{Taints: []corev1.Taint{{Key: "karpenter.sh/disrupted", Effect: corev1.TaintEffectNoSchedule}}}
+			}, []string{"west/launcher-prod-1"},
 		},
 		"another taint keeps the first member off": {
 			func(h quorum.Nodes) {

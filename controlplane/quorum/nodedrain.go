@@ -14,17 +14,23 @@ import (
 // EvacuationTaint is the default key of KubeVirt's drain taint, which asks a node's VMIs to leave. Harvester's upgrade sets it.
 const EvacuationTaint = "kubevirt.io/drain"
 
-// drainTaintKeys are the taints that drain tools set in place of a cordon, or before it. All have the effect NoSchedule. Any
-// other taint may be permanent, and would let everybody who can reach the guard have the pods on that node deleted.
-var drainTaintKeys = []string{
-	corev1.TaintNodeUnschedulable,    // Kubernetes adds it to a cordoned node
-	EvacuationTaint,                  // KubeVirt 1.9, pkg/virt-config/configuration.go
-	"medik8s.io/drain",               // node-maintenance-operator 0.21, internal/controller/taint.go
-	"karpenter.sh/disrupted",         // Karpenter 1.16, pkg/apis/v1/taints.go
-	"karpenter.sh/rebooting",         // the same file
-	"karpenter.sh/disruption",        // Karpenter 0.37, pkg/apis/v1beta1/taints.go
-	"ToBeDeletedByClusterAutoscaler", // Cluster Autoscaler 1.37, pkg/utils/taints/taints.go
-}
+// These are the taints that drain tools set in place of a cordon, or before it. All have the effect NoSchedule. Any other taint
+// may be permanent, and would let everybody who can reach the guard have the pods on that node deleted.
+var (
+	drainTaintKeys = slices.Concat(maintenanceTaintKeys, autoscalerTaintKeys)
+
+	maintenanceTaintKeys = []string{
+		corev1.TaintNodeUnschedulable, // Kubernetes adds it to a cordoned node
+		"medik8s.io/drain",            // node-maintenance-operator 0.21, internal/controller/taint.go
+		EvacuationTaint,               // KubeVirt 1.9, pkg/virt-config/configuration.go
+	}
+	autoscalerTaintKeys = []string{
+		"karpenter.sh/disrupted",         // Karpenter 1.16, pkg/apis/v1/taints.go
+		"karpenter.sh/rebooting",         // the same file
+		"karpenter.sh/disruption",        // Karpenter 0.37, pkg/apis/v1beta1/taints.go
+		"ToBeDeletedByClusterAutoscaler", // Cluster Autoscaler 1.37, pkg/utils/taints/taints.go
+	}
+)
 
 func isDrainTaint(t corev1.Taint) bool {
 	return t.Effect == corev1.TaintEffectNoSchedule && slices.Contains(drainTaintKeys, t.Key)
@@ -67,10 +73,18 @@ func MustEvacuate(node *corev1.Node, pod *corev1.Pod) bool {
 }
 
 // ReopenedNode returns a copy of the node as it will be after its drain.
-func ReopenedNode(node *corev1.Node) *corev1.Node {
+func ReopenedNode(node *corev1.Node) *corev1.Node { return withoutTaints(node, drainTaintKeys) }
+
+// NodeForLatecomers returns a copy of the node without what [LatecomerTolerations] tolerate.
+func NodeForLatecomers(node *corev1.Node) *corev1.Node {
+	return withoutTaints(node, maintenanceTaintKeys)
+}
+
+// withoutTaints also removes the cordon.
+func withoutTaints(node *corev1.Node, keys []string) *corev1.Node {
 	node = node.DeepCopy()
 	node.Spec.Unschedulable = false
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isDrainTaint)
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool { return isDrainTaint(t) && slices.Contains(keys, t.Key) })
 	return node
 }
 
@@ -78,15 +92,16 @@ func ReopenedNode(node *corev1.Node) *corev1.Node {
 // from those of a VM's template.
 var latecomerMark = corev1.Toleration{Key: markers.Prefix + "drain-deadlock", Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule}
 
-// LatecomerTolerations let a pod start on a closed node, and mark it for [IsLatecomer].
+// LatecomerTolerations let a pod start on a node under maintenance, and mark it for [IsLatecomer]. They leave out the
+// autoscalers' taints, because Karpenter does not evict a pod that tolerates its taint, and shuts the node down under it.
 func LatecomerTolerations() (all []corev1.Toleration) {
-	for _, key := range drainTaintKeys {
+	for _, key := range maintenanceTaintKeys {
 		all = append(all, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
 	}
 	return append(all, latecomerMark)
 }
 
-// IsLatecomer reports whether the controller has let the pod, which may be nil, start on a closed node.
+// IsLatecomer reports whether the controller has let the pod, which may be nil, start on a node that was being drained.
 func IsLatecomer(pod *corev1.Pod) bool {
 	return pod != nil && slices.Contains(pod.Spec.Tolerations, latecomerMark)
 }
