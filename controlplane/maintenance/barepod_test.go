@@ -26,7 +26,8 @@ import (
 
 func newPodCluster(objects ...client.Object) client.WithWatch {
 	scheme := hosting.Scheme()
-	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder()) // the default one cannot track a VMI
+	// The default tracker cannot track a VMI.
+	tracker := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())
 	return fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).
 		WithStatusSubresource(&v1alpha1.HostMaintenance{}).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
@@ -40,6 +41,7 @@ func TestOnlyPodsThatNothingWouldCreateAgainAreBare(t *testing.T) {
 	const (
 		launcher   = "metadata: {ownerReferences: [{kind: VirtualMachineInstance, uid: vmi, controller: true}]}"
 		ifPossible = "spec: {evictionStrategy: LiveMigrateIfPossible}"
+		migratable = "status: {conditions: [{type: LiveMigratable, status: 'True'}]}"
 	)
 	for name, c := range map[string]struct {
 		pod, vmi string
@@ -56,7 +58,7 @@ func TestOnlyPodsThatNothingWouldCreateAgainAreBare(t *testing.T) {
 		"a VM's":                       {pod: launcher, vmi: "metadata: {ownerReferences: [{kind: VirtualMachine, controller: true}]}"},
 		"a lone VMI's":                 {pod: launcher, isBare: true},
 		"a lone VMI that must migrate": {pod: launcher, vmi: "spec: {evictionStrategy: LiveMigrate}"},
-		"a lone VMI that can migrate":  {pod: launcher, vmi: "{" + ifPossible + ", status: {conditions: [{type: LiveMigratable, status: 'True'}]}}"},
+		"a lone VMI that can migrate":  {pod: launcher, vmi: ifPossible + "\n" + migratable},
 		"a lone VMI that cannot":       {pod: launcher, vmi: ifPossible, isBare: true},
 		"our importer": {
 			pod: "metadata: {labels: {app.kubernetes.io/managed-by: kubevirt-redfish, app.kubernetes.io/component: importer}}",
@@ -65,7 +67,7 @@ func TestOnlyPodsThatNothingWouldCreateAgainAreBare(t *testing.T) {
 		"OpenShift's installer": {pod: "metadata: {namespace: openshift-etcd, name: installer-7-retry-1-host-0, labels: {app: installer}}"},
 		"OpenShift's pruner":    {pod: "metadata: {namespace: openshift-etcd, name: revision-pruner-7-host-0, labels: {app: pruner}}"},
 		"a team's guard":        {pod: "metadata: {name: etcd-guard-host-0, labels: {app: guard}}", isBare: true},
-		"a copy of a guard":     {pod: "metadata: {namespace: openshift-etcd, name: etcd-guard-host-0-debug, labels: {app: guard}}", isBare: true},
+		"a copy of a guard":     {pod: "metadata: {namespace: openshift-etcd, name: guard-host-0-copy, labels: {app: guard}}", isBare: true},
 		"another in OpenShift":  {pod: "metadata: {namespace: openshift-etcd, name: backup-host-0}", isBare: true},
 	} {
 		pod := barePodOn("host-0")
