@@ -91,11 +91,15 @@ func TestDefaultProtectionRefusesOnlyBehindAMemberThatShouldWork(t *testing.T) {
 		"healthy new+failed+evicted healthy": false,
 		"healthy unchecked healthy":          false,
 		// The member itself is not healthy.
-		"failed evicted healthy":      false,
-		"hung evicted healthy":        false,
-		"unchecked evicted healthy":   false,
-		"stabilizing evicted healthy": false,
-		"lost evicted healthy":        false,
+		"failed evicted healthy":    false,
+		"hung evicted healthy":      false,
+		"unchecked evicted healthy": false,
+		"lost evicted healthy":      false,
+		// It is only stabilizing.
+		"stabilizing evicted healthy":      true,
+		"stabilizing evicted stabilizing":  true,
+		"stabilizing healthy healthy":      false,
+		"stabilizing halted+ended healthy": false,
 	} {
 		t.Run(states, func(t *testing.T) { requireRefusal(t, protectedMembers("", states, record.OtherVoters{}), refused) })
 	}
@@ -138,6 +142,54 @@ func TestMemberThatIsBeingReplacedRefusesAlthoughItIsOff(t *testing.T) {
 	o := protectedMembers("", "healthy halted+ended healthy", record.OtherVoters{})
 	editReport(&o.VMs[1], func(r *record.MemberReport) { r.Replacing = true })
 	requireRefusal(t, o, true)
+}
+
+func TestStabilizingMemberCanBeFencedIfItFailsWhileTheControllerIsDown(t *testing.T) {
+	t.Parallel()
+	for _, lost := range []kubevirtv1.VirtualMachineInstanceConditionType{"Ready", "AgentConnected"} {
+		t.Run(string(lost), func(t *testing.T) {
+			o := protectedMembers("", "stabilizing evicted healthy", record.OtherVoters{})
+			status := &o.VMIs[0].Status
+			status.Conditions = slices.DeleteFunc(status.Conditions, func(c kubevirtv1.VirtualMachineInstanceCondition) bool { return c.Type == lost })
+			requireRefusal(t, o, false)
+		})
+	}
+}
+
+func TestMemberBehindADrainRefusesAlthoughItIsOff(t *testing.T) {
+	t.Parallel()
+	markDrained := func(r *record.MemberReport) { r.DrainedNodes = []string{"node-1"} }
+	for states, refused := range map[string]bool{
+		"healthy halted+ended healthy":      true,
+		"healthy halted+evicted healthy":    true,
+		"healthy halted+scheduling healthy": true,
+		"stabilizing halted+ended healthy":  true,
+		"healthy healthy healthy":           false,
+		"healthy healthy halted+ended":      false,
+		"healthy unchecked healthy":         false,
+		"healthy new+halted+ended healthy":  false,
+		"failed halted+ended healthy":       false,
+	} {
+		t.Run(states, func(t *testing.T) {
+			o := protectedMembers("", states, record.OtherVoters{})
+			editReport(&o.VMs[1], markDrained)
+			requireRefusal(t, o, refused)
+		})
+	}
+	t.Run("the controller has seen only the cordon", func(t *testing.T) {
+		o := protectedMembers("", "healthy healthy healthy", record.OtherVoters{})
+		editReport(&o.VMs[1], markDrained)
+		memberEdits["halted"](memberObjects{vm: &o.VMs[1]})
+		o.VMIs = slices.Delete(o.VMIs, 1, 2)
+		requireRefusal(t, o, true)
+	})
+	t.Run("it has an override for an installer", func(t *testing.T) {
+		o := protectedMembers("", "healthy ended healthy", record.OtherVoters{})
+		editReport(&o.VMs[1], markDrained)
+		override := model.BootState{Version: model.BootStateVersion, Enabled: redfish.BootContinuous, Target: redfish.BootPxe}
+		o.VMs[1].Annotations[markers.Boot] = override.String()
+		requireRefusal(t, o, true)
+	})
 }
 
 func TestProtectionAndWarningCountAllVoters(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -24,13 +25,73 @@ func (nodes Nodes) Awaited(g *Group, m *Member) bool { return len(nodes.AwaitedN
 
 // AwaitedNodes returns the sorted names of those nodes.
 func (nodes Nodes) AwaitedNodes(g *Group, m *Member) []string {
-	return nodes.vacantNodes(g, m, func(name string) bool { return IsDraining(nodes[name]) && !nodes.hasFailed(name, g.observedAt) })
+	return nodes.vacantNodes(g, m, func(name string) bool { return nodes.isUnderMaintenance(name, g.observedAt) })
+}
+
+func (nodes Nodes) isUnderMaintenance(name string, now time.Time) bool {
+	return nodes.Draining(name) && !nodes.hasFailed(name, now)
+}
+
+// maxDrainedNodes keeps a member's report small while many nodes are drained at once.
+const maxDrainedNodes = 8
+
+// DrainedNodes returns the value of [record.MemberReport.DrainedNodes]. Nothing about a member that is off shows that it has
+// waited, so last, its previous report, is the memory of that.
+func (nodes Nodes) DrainedNodes(g *Group, m *Member, last record.MemberReport) []string {
+	if awaited := nodes.AwaitedNodes(g, m); len(awaited) > 0 {
+		return awaited[:min(len(awaited), maxDrainedNodes)]
+	}
+	if node := m.nodeToLeave(last); nodes.isUnderMaintenance(node, g.observedAt) {
+		return []string{node}
+	}
+	keepsReport := m.Node == "" || m.Phase == v1alpha1.MemberLost || m.isPoweringOff() && last.Phase == record.MemberStopping
+	if !keepsReport {
+		return nil
+	}
+	return nodes.stillAway(last.DrainedNodes)
+}
+
+// nodeToLeave returns the node whose drain would take the member down, or may have done so since its last report, or "".
+func (m *Member) nodeToLeave(last record.MemberReport) string {
+	wasSeenStopping := last.Phase == record.MemberStopping
+	wasSeenRunning := last.VMI != "" && !wasSeenStopping && last.Phase != record.MemberLost
+	isEvicted := podCondition(m.Pod, corev1.DisruptionTarget).Status == corev1.ConditionTrue
+	switch {
+	case m.Phase == v1alpha1.MemberLost:
+		return ""
+	case m.Node == "" && wasSeenRunning:
+		// It has gone while the controller was down or slow, so it may have been evicted before it was powered off.
+		return m.Evidence.Previous.Host
+	case m.isPoweringOff() && wasSeenStopping:
+		// The last report says why it began to stop.
+		return ""
+	case m.isPoweringOff() && m.Pod != nil && !isEvicted:
+		// It was powered off while it ran, as for a reinstallation.
+		return ""
+	default:
+		// That includes a member that still runs, because the controller may be down by the time of its eviction.
+		return m.Node
+	}
+}
+
+// stillAway returns those of the nodes that exist, or none once one of them is back in service. A node that has failed is
+// not back.
+func (nodes Nodes) stillAway(names []string) (away []string) {
+	for _, name := range names {
+		if nodes.Ready(name) && !nodes.Draining(name) && !nodes.OutOfService(name) {
+			return nil
+		}
+		if nodes[name] != nil {
+			away = append(away, name)
+		}
+	}
+	return away
 }
 
 // UnderMaintenance reports whether a node for VMs is closed and has not failed.
 func (nodes Nodes) UnderMaintenance(now time.Time) bool {
 	for name, node := range nodes {
-		if IsDraining(node) && node.Labels[kubevirtv1.NodeSchedulable] != "" && !nodes.hasFailed(name, now) {
+		if node.Labels[kubevirtv1.NodeSchedulable] != "" && nodes.isUnderMaintenance(name, now) {
 			return true
 		}
 	}

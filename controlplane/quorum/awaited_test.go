@@ -1,6 +1,8 @@
 package quorum_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +13,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
 
@@ -128,5 +131,82 @@ func TestUnschedulableMemberHasTheOneRemedyThatApplies(t *testing.T) {
 			change(o)
 		}
 		require.Regexp(t, want, quorum.Observe(o, observedAt).CheckNode("host-1").String())
+	}
+}
+
+// drainStory is a control plane whose first member runs on host-0, with all that outlasts a restart of the controller.
+type drainStory struct {
+	*quorum.Objects
+	report record.MemberReport
+}
+
+var drainSteps = map[string]func(*drainStory){
+	"cordon":   func(s *drainStory) { cordon("host-0")(s.Objects) },
+	"taint":    func(s *drainStory) { taint("host-0", "karpenter.sh/disrupted")(s.Objects) },
+	"uncordon": func(s *drainStory) { s.Nodes["host-0"].Spec.Unschedulable = false },
+	"reboot":   func(s *drainStory) { notReadyFor(time.Minute)(s.Objects) },
+	"fail":     func(s *drainStory) { notReadyFor(time.Hour)(s.Objects) },
+	"delete":   func(s *drainStory) { delete(s.Nodes, "host-0") },
+	"evict": func(s *drainStory) {
+		pod := &s.Launchers[0]
+		pod.DeletionTimestamp = new(metav1.NewTime(observedAt))
+		pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue})
+	},
+	"deletePod": func(s *drainStory) { s.Launchers[0].DeletionTimestamp = new(metav1.NewTime(observedAt)) },
+	"pend": func(s *drainStory) {
+		pending := withPendingMember()
+		s.VMIs[0].Status = pending.VMIs[0].Status
+		s.Launchers[0] = pending.Launchers[0]
+	},
+	"move": func(s *drainStory) {
+		s.Nodes["host-3"] = fixture.Node(3)
+		s.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduled, NodeName: "host-3"}
+	},
+	"halt": func(s *drainStory) { s.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted) },
+	"end":  func(s *drainStory) { s.VMIs = s.VMIs[1:] },
+	// The controller reconciles.
+	"|": func(s *drainStory) {
+		g := quorum.Observe(s.Objects, observedAt)
+		m := g.Members[0]
+		s.report = record.MemberReport{VMI: string(m.VMIUID), Phase: m.CountedPhase(), DrainedNodes: s.Nodes.DrainedNodes(g, m, s.report)}
+		s.Plane.Status.Members[0].Host = m.Node
+	},
+}
+
+func TestDrainedNodeIsRememberedThroughAPowerOff(t *testing.T) {
+	const offBehindDrain = "cordon | evict | pend | halt | end | "
+	for story, want := range map[string]bool{
+		offBehindDrain:                         true,
+		"taint | evict | pend | halt | end |":  true,
+		"cordon | evict | halt | end |":        true,
+		"cordon | deletePod | halt | | end |":  true,
+		"cordon | evict halt | | end |":        true,
+		"cordon evict halt | end |":            true,
+		"cordon | evict pend halt | end |":     true,
+		"cordon evict pend halt end | |":       true,
+		"cordon |":                             true,
+		offBehindDrain + "reboot |":            true,
+		offBehindDrain + "reboot | uncordon |": true,
+		offBehindDrain + "fail |":              true,
+		offBehindDrain + "uncordon |":          false,
+		offBehindDrain + "uncordon | cordon |": false,
+		offBehindDrain + "delete |":            false,
+		"cordon | evict | pend | move |":       false,
+		"cordon | evict | uncordon | halt |":   false,
+		// It has not waited.
+		"cordon | halt | | end | |":       false,
+		"halt | cordon | end |":           false,
+		"halt end | cordon |":             false,
+		"evict | halt | end |":            false,
+		"reboot | halt | cordon | end |":  false,
+		"fail | cordon pend | halt end |": false,
+	} {
+		t.Run(story, func(t *testing.T) {
+			s := &drainStory{Objects: fixture.ControlPlane("cp1")}
+			for step := range strings.FieldsSeq("| " + story) {
+				drainSteps[step](s)
+			}
+			require.Equal(t, want, slices.Equal(s.report.DrainedNodes, []string{"host-0"}), s.report)
+		})
 	}
 }

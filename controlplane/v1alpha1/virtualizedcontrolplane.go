@@ -364,7 +364,8 @@ type BMC struct {
 	// +kubebuilder:default={"redfish-enabled": "true"}
 	Labels map[string]string `json:"labels,omitempty"`
 	// ResetProtection applies when a Redfish client powers off, restarts or pauses a member. If it is not set, the reset
-	// of a healthy member gets 409 if that leaves no quorum while another voter is evicted, restarting or has failed.
+	// of a healthy or stabilizing member gets 409 if that leaves no quorum while another voter is evicted, restarting or
+	// has failed, or was powered off while it waited for a drained node.
 	// Refuse responds 409 for a ready member whenever another voter is down, Warn only logs that, and Off does neither.
 	// A request that accepts the risk QuorumLoss always passes.
 	// +kubebuilder:validation:Enum="Off";Warn;Refuse

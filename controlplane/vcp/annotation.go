@@ -30,11 +30,14 @@ func (s *scope) bmcAnnotations(m *quorum.Member) map[string]string {
 	if s.failedMove(m) == "" {
 		annotations[hosting.FailedMoveAnnotation] = ""
 	}
-	if m.Agentless && m.CountedPhase().Votes() {
+	if m.Agentless && passesChecks(m) {
 		annotations[markers.HealthyVMI] = string(m.VMIUID)
 	}
 	return annotations
 }
+
+// passesChecks includes a member that has not done so for long enough to be healthy.
+func passesChecks(m *quorum.Member) bool { return m.CountedPhase().Votes() || m.Stabilizing() }
 
 // reportMembers tells the BMC server about each member. Call it after the other writes to VMs, which would conflict
 // with it. It also runs while the control plane is paused.
@@ -55,6 +58,7 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 		Unused: s.unusedDisks(m), Quorum: s.targetQuorum(),
 		OtherVoters:       record.OtherVoters{Working: others.Working, Failing: others.Failing, Unknown: others.Unknown},
 		DefaultProtection: s.Plane.Spec.BMC.ResetProtection == "", Installed: m.Installed, Replacing: m.Evidence.Replacing,
+		DrainedNodes: s.Nodes.DrainedNodes(s.group, m, s.lastReport(m)),
 	}
 	for i := range m.Evidence.Disks {
 		switch d := &m.Evidence.Disks[i]; d.Fault {
@@ -73,9 +77,18 @@ func (s *scope) memberReport(m *quorum.Member) record.MemberReport {
 	return report
 }
 
+// lastReport returns the zero value if the member's VM has no report about itself.
+func (s *scope) lastReport(m *quorum.Member) record.MemberReport {
+	report := record.ParseMemberReport(m.VM.Annotations[record.MemberAnnotation])
+	if !report.Describes(string(m.VM.UID), s.Name) {
+		return record.MemberReport{}
+	}
+	return *report
+}
+
 // targetQuorum returns "" where the server can tell the state of quorum from the members' phases.
 func (s *scope) targetQuorum() record.TargetQuorum {
-	passing := s.group.Count(func(m *quorum.Member) bool { return m.CountedPhase().Votes() || m.Stabilizing() })
+	passing := s.group.Count(passesChecks)
 	if s.group.Target == nil || passing >= s.group.Quorum() {
 		return ""
 	}
@@ -122,9 +135,9 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 	case quorum.IsDraining(node) && node.Annotations[markers.CordonedBy] != "":
 		return "Node " + m.Node + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
 	case quorum.IsDraining(node):
-		return "Node " + m.Node + " is cordoned."
+		return "Node " + m.Node + " is being drained."
 	case s.Nodes.Drained(s.group, m):
-		return "The member waits for a node that is cordoned."
+		return "The member waits for a node that is being drained."
 	case m.VMIUID != "" && strings.Contains(s.Plane.Annotations[markers.Restart], string(m.VMIUID)):
 		return "A restart of the member has been requested."
 	case isChosenForRestart(m) && m.Hangs():

@@ -61,8 +61,8 @@ func TestReportCallsDisksUnusedOnlyUntilTheInstallationEnds(t *testing.T) {
 func TestReportDescribesMaintenance(t *testing.T) {
 	host := fixture.Node(0).Name
 	for want, change := range map[string]func(*quorum.Objects){
-		"":                               func(o *quorum.Objects) { o.Nodes[fixture.Node(1).Name].Spec.Unschedulable = true },
-		"Node " + host + " is cordoned.": func(o *quorum.Objects) { o.Nodes[host].Spec.Unschedulable = true },
+		"":                                    func(o *quorum.Objects) { o.Nodes[fixture.Node(1).Name].Spec.Unschedulable = true },
+		"Node " + host + " is being drained.": func(o *quorum.Objects) { o.Nodes[host].Spec.Unschedulable = true },
 		"Node " + host + " is under maintenance (HostMaintenance kernel).": func(o *quorum.Objects) {
 			o.Nodes[host].Spec.Unschedulable = true
 			o.Nodes[host].Annotations = map[string]string{markers.CordonedBy: "kernel"}
@@ -104,6 +104,30 @@ func TestMigrationNeitherGivesNorTakesAVote(t *testing.T) {
 	require.Equal(t, record.MemberUnhealthy, firstReport(o, now).Phase)
 	o.Plane.Status.Members[0].Installed = false
 	require.Equal(t, record.MemberInstalling, firstReport(o, now).Phase)
+}
+
+func TestStabilizingMemberWithoutAnAgentIsReadyToTheServer(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	now := fixture.Started.Add(time.Hour)
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{}
+	o.Plane.Status.Members[0].Agentless = true
+	o.VMIs[0].Status.Conditions = nil
+	o.VMs[0].Annotations[markers.TargetHealth] = quorum.Verdict{Version: quorum.VerdictVersion, VMIUID: o.VMIs[0].UID, Since: now}.Encode()
+	s := &scope{Objects: o, group: quorum.Observe(o, now)}
+	require.True(t, firstReport(o, now).Stabilizing)
+	require.Equal(t, "cp1-prod-0-instance", s.bmcAnnotations(s.group.Members[0])[markers.HealthyVMI])
+}
+
+func TestReportRemembersADrainOnlyForItsOwnVM(t *testing.T) {
+	o := fixture.ControlPlane("cp1")
+	now := fixture.Started.Add(time.Hour)
+	o.Nodes["host-0"].Spec.Unschedulable = true
+	o.VMs[0].Annotations[record.MemberAnnotation] = firstReport(o, now).String()
+	o.VMs[0].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+	o.VMIs = o.VMIs[1:]
+	require.Equal(t, []string{"host-0"}, firstReport(o, now).DrainedNodes)
+	o.VMs[0].UID = "restored"
+	require.Empty(t, firstReport(o, now).DrainedNodes)
 }
 
 func TestDefaultProtectionIsWarnToAServerThatDoesNotKnowIt(t *testing.T) {

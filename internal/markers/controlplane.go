@@ -46,7 +46,7 @@ const (
 	Revision = Prefix + "revision"
 	// TargetHealth is the member's health as reported by the target cluster.
 	TargetHealth = Prefix + "target-health"
-	// HealthyVMI is the UID of a VMI that is healthy although it has no guest agent to pass its readiness probe.
+	// HealthyVMI is the UID of a VMI that passes its checks although it has no guest agent to pass its readiness probe.
 	HealthyVMI = Prefix + "healthy-vmi"
 	// AwaitsHost is "true" while the member is unschedulable and a suitable node is cordoned.
 	AwaitsHost = Prefix + "awaits-host"

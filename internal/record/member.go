@@ -44,6 +44,9 @@ type MemberReport struct {
 	Installed bool `json:"installed,omitempty"`
 	// Replacing is true once the replacement of this VM has been recorded.
 	Replacing bool `json:"replacing,omitempty"`
+	// DrainedNodes names the drained nodes that the member has to leave, or waits for. They stay if it is then powered off, until
+	// it has another node or one of them is back. So they are about the VM, and outlast its VMI.
+	DrainedNodes []string `json:"drainedNodes,omitempty"`
 	// VMI is the UID of the active VMI that Phase and Maintenance are about, or "" if there is none.
 	VMI   string      `json:"vmi,omitempty"`
 	Phase MemberPhase `json:"phase"`

@@ -22,7 +22,7 @@ func TestBMCShowsWhatTheControllerKnowsUntilItIsStale(t *testing.T) {
 	b.waitSystem("new-0", `"Quorum":"NotEstablished","Maintenance":null,"MayHoldData":false`)
 	b.waitSystem("cp-0", `"HealthyMembers":3,"Quorum":"Held","Maintenance":null,"MayHoldData":true,"DisruptionWarning":null`)
 	e.kubectl("cordon", p.host(0)).succeeds()
-	b.waitSystem("cp-0", "Node "+p.host(0)+" is cordoned.")
+	b.waitSystem("cp-0", "Node "+p.host(0)+" is being drained.")
 	e.kubectl("uncordon", p.host(0)).succeeds()
 
 	e.controller.Kill()

@@ -115,7 +115,7 @@ func (m *Machine) guestResponds() bool {
 // isStabilizing believes the controller only while the VMI agrees, like [Machine.confirmPhase].
 func (m *Machine) isStabilizing() bool {
 	report := m.currentReport()
-	return report != nil && report.Stabilizing && m.IsReady()
+	return report != nil && report.Stabilizing && m.IsReady() && m.guestResponds()
 }
 
 // Maintenance returns a sentence about planned work that affects the member, or "".

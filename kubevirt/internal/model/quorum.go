@@ -19,8 +19,8 @@ type Quorum struct {
 	Restarting uint8
 	// Others counts the voters that are not members, and OthersWorking those of them that pass every check.
 	Others, OthersWorking uint8
-	// HasFailure is true if a voter is meant to work and does not. See [Machine.hasFailed].
-	HasFailure bool
+	// Failed counts the voters that are meant to work and do not. See [Machine.hasFailed].
+	Failed uint8
 }
 
 // Voters returns the size of etcd.
@@ -97,16 +97,17 @@ func CountQuorum(machines []*Machine) Quorum {
 // withOtherVoters leaves State as it is. The controller writes the reports one after the other, so they may differ for a
 // moment. The worst of each count then holds.
 func (q Quorum) withOtherVoters(machines []*Machine) Quorum {
-	var voters, notWorking int
+	var voters, notWorking, failing int
 	for _, m := range machines {
 		if report := m.memberReport(); report != nil {
 			others := report.OtherVoters
 			down := boundedCount(others.Failing) + boundedCount(others.Unknown)
 			voters = max(voters, boundedCount(others.Working)+down)
 			notWorking = max(notWorking, down)
-			q.HasFailure = q.HasFailure || others.Failing > 0
+			failing = max(failing, boundedCount(others.Failing))
 		}
 	}
+	q.Failed += uint8(failing)
 	q.Others = uint8(voters)
 	q.OthersWorking = uint8(voters - notWorking)
 	return q
@@ -182,7 +183,9 @@ func (q Quorum) with(m *Machine) Quorum {
 	if m == nil {
 		return q
 	}
-	q.HasFailure = q.HasFailure || m.hasFailed()
+	if m.hasFailed() {
+		q.Failed++
+	}
 	if !m.IsVoting() {
 		return q
 	}

@@ -27,7 +27,8 @@ func (m *Machine) MayRefuseReset() bool {
 		return false
 	}
 	protection := m.Protection()
-	return protection == ProtectionRefuse || protection == ProtectionDefault && m.MemberPhase() == record.MemberHealthy
+	passesChecks := m.MemberPhase() == record.MemberHealthy || m.isStabilizing()
+	return protection == ProtectionRefuse || protection == ProtectionDefault && passesChecks
 }
 
 // Protects reports whether reset protection applies to m, whose summary q is. A first installation has no quorum to lose.
@@ -44,11 +45,15 @@ func (q Quorum) RefusesReset(m *Machine) bool {
 	if m.Protection() == ProtectionRefuse {
 		return q.LacksOthers(m)
 	}
-	return q.HasFailure && q.Without(m).Spare() < 0
+	othersFailed := int(q.Failed)
+	if m.hasFailed() { // it is stabilizing
+		othersFailed--
+	}
+	return othersFailed > 0 && q.Without(m).Spare() < 0
 }
 
 // hasFailed reports whether the member is installed and meant to run, but does not work. It is false in the states through
-// which an installer takes a whole control plane, so that a reinstallation needs no consent.
+// which an installer takes a whole control plane, so that a reinstallation outside a drain needs no consent.
 func (m *Machine) hasFailed() bool {
 	report := m.memberReport()
 	if report == nil {
@@ -56,6 +61,9 @@ func (m *Machine) hasFailed() bool {
 	}
 	// A replacement powers the member off, but its control plane is meant to go on working.
 	if report.Replacing {
+		return true
+	}
+	if report.Installed && m.isBehindDrain(report) {
 		return true
 	}
 	// Ironic leaves an override for the disk on every host that it has deployed.
@@ -72,4 +80,12 @@ func (m *Machine) hasFailed() bool {
 	default:
 		return false
 	}
+}
+
+// isBehindDrain reports whether a drain has taken the member down. Powering it off then hides that from its VM, but does not
+// bring its node back. The report may be about an earlier VMI, because the controller may be down.
+func (m *Machine) isBehindDrain(report *record.MemberReport) bool {
+	phase := m.MemberPhase()
+	isDown := phase == record.MemberStopping || phase == record.MemberPending || phase == record.MemberOff || phase == record.MemberLost
+	return isDown && len(report.DrainedNodes) > 0
 }
