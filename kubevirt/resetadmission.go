@@ -191,13 +191,15 @@ func (t *resetTurn) take(ctx context.Context, m *model.Machine, a admission) (*m
 
 // wait waits once for each member. A claim that has ended without an effect wakes nobody, so the next attempt looks again.
 func (t *resetTurn) wait(ctx context.Context, other *model.Machine) error {
-	err := kubeapi.Unavailable("Another member of this VM's control plane is about to be reset or evicted. Retry the request.", errOtherClaim)
+	const reason = "Another member of this VM's control plane is about to be reset or evicted. Retry the request."
+	err := kubeapi.Unavailable(reason, errOtherClaim)
 	if t.awaitedVMI == other.VMI.UID {
 		return err
 	}
 	t.awaitedVMI = other.VMI.UID
 	ctx, cancel := context.WithTimeout(ctx, max(claimWait, t.backend.ShowTimeout))
 	defer cancel()
-	t.backend.store.Await(ctx, other.Key, func(current *model.Machine) bool { return !current.LooksUp() || current.VMI.UID != other.VMI.UID })
+	hasGoneDown := func(current *model.Machine) bool { return !current.LooksUp() || current.VMI.UID != other.VMI.UID }
+	t.backend.store.Await(ctx, other.Key, hasGoneDown)
 	return apply.Retryable(err)
 }

@@ -150,7 +150,8 @@ func TestStabilizingMemberCanBeFencedIfItFailsWhileTheControllerIsDown(t *testin
 		t.Run(string(lost), func(t *testing.T) {
 			o := protectedMembers("", "stabilizing evicted healthy", record.OtherVoters{})
 			status := &o.VMIs[0].Status
-			status.Conditions = slices.DeleteFunc(status.Conditions, func(c kubevirtv1.VirtualMachineInstanceCondition) bool { return c.Type == lost })
+			isLost := func(c kubevirtv1.VirtualMachineInstanceCondition) bool { return c.Type == lost }
+			status.Conditions = slices.DeleteFunc(status.Conditions, isLost)
 			requireRefusal(t, o, false)
 		})
 	}

@@ -62,7 +62,7 @@ var suites = []suite{
 	{target: "soak-random", minutes: 5, // Xeon
 		paths: "kubevirt/sim/internal/store" + notTests + "kubevirt/sim/random_test.go test/e2e/random_* test/history"},
 	{target: "test-lab-pool", minutes: 6, // EPYC
-		paths: "kubevirt/internal/consent kubevirt/resetprotection.go cmd/cli/snippets manifests/examples/worker-pool.yaml" + notTests +
+		paths: "kubevirt/internal/consent kubevirt/reset*.go cmd/cli/snippets manifests/examples/worker-pool.yaml" + notTests +
 			"test/clients"},
 	{target: "test-dist", minutes: 10, // estimate
 		paths: "cmd/kubevirt-redfish internal/version" + notTests + "go.mod go.sum go.work Makefile Containerfile " +
@@ -104,7 +104,7 @@ var suites = []suite{
 			"test/controlplane !test/controlplane/realtarget_* test/internal/planted"},
 	{target: "soak-administrator", minutes: 45, // Xeon
 		paths: "controlplane/eviction controlplane/guard controlplane/maintenance controlplane/member controlplane/quorum " +
-			"controlplane/vcp kubevirt/internal/consent kubevirt/resetprotection.go" + notTests + "test/administrator"},
+			"controlplane/vcp kubevirt/internal/consent kubevirt/reset*.go" + notTests + "test/administrator"},
 	{target: "test-real", minutes: 95, // EPYC
 		paths: "kubevirt/internal/bootlog kubevirt/internal/reboot" + notTests + "test/lab/real !test/lab/real/distro !test/lab/real/kubeadm " +
 			"test/real !test/real/distro_test.go !test/real/kubeadm* !test/real/verdict_test.go"},

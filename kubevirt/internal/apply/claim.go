@@ -28,11 +28,12 @@ type ResetClaim struct {
 // has changed.
 func (c *Client) ClaimReset(ctx context.Context, m *model.Machine, holder Member) (*ResetClaim, *model.Machine, error) {
 	now := c.Now()
-	claim := &ResetClaim{client: c, holder: holder.Machine, member: m.Key, value: record.ResetClaim(m.VMI.UID, now.Add(record.ResetClaimTTL))}
+	value := record.ResetClaim(m.VMI.UID, now.Add(record.ResetClaimTTL))
+	claim := &ResetClaim{client: c, holder: holder.Machine, member: m.Key, value: value}
 	if record.ClaimedVMI(holder.Claim, now) == m.VMI.UID {
 		claim.replaced = holder.Claim
 	}
-	patched, err := c.sendPatch(ctx, holder.Machine, "", plan.ClaimOps(holder.Machine, holder.ClaimVersion, claim.value))
+	patched, err := c.sendPatch(ctx, holder.Machine, "", plan.ClaimOps(holder.Machine, holder.ClaimVersion, value))
 	if err != nil {
 		return nil, nil, c.ClassifyError(plan.Call{Verb: plan.Annotate}, err)
 	}
@@ -58,6 +59,7 @@ func (c *ResetClaim) Release(ctx context.Context, outcome error) {
 		remaining = c.replaced
 	}
 	if err := c.client.SendPatch(ctx, c.holder, "", plan.ReleaseClaimOps(c.value, remaining)); err != nil {
-		c.client.Logger.Debug("failed to remove the reset claim", "system", c.holder.EnhancedID(), "namespace", c.holder.Namespace, "err", err)
+		c.client.Logger.Debug("failed to remove the reset claim",
+			"system", c.holder.EnhancedID(), "namespace", c.holder.Namespace, "err", err)
 	}
 }
