@@ -181,6 +181,9 @@ func (p *controlPlane) testFencingDuringADrain(t *testing.T) {
 	p.lab.Kubectl(t, "drain", drained.vmi(t).Status.NodeName, "--ignore-daemonsets", "--delete-emptydir-data")
 	drained.waitPhase(t, "Pending")
 	requireRefused(hung) // it does not hang yet
+	fence(drained).Finish(t, 0)
+	drained.waitPhase(t, "Off")
+	requireRefused(hung) // the node is not back
 
 	p.target.Report(harness.OpenShiftState{UnhealthyEtcd: hung.name})
 	hung.waitPhase(t, "Unhealthy")
