@@ -55,6 +55,7 @@ var resources = map[string]schema.GroupVersionResource{
 const (
 	productNamespace         = "kubevirt-redfish"
 	controllerAccount        = "kubevirt-redfish-controller"
+	evictionsLease           = "kubevirt-redfish-evictions"
 	clusterLabel             = "vcp-cluster"
 	overrideAnnotation       = "kubevirt-redfish.io/override"
 	planeOverridesAnnotation = "kubevirt-redfish.io/control-plane-overrides"

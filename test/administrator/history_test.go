@@ -3,6 +3,7 @@ package administrator
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -33,6 +34,8 @@ type request struct {
 	// began is a revision that was written before the request. So was known, but early enough for caches to show it.
 	began, known revision
 	removal      removal
+	// timing is for the reader of a violation.
+	timing string
 	// ended is true once there is a response, and effective if that was a success or announced one.
 	ended, effective bool
 	// startsDeletion is true for an eviction that got 429 because the controller deletes the pod instead.
@@ -198,19 +201,21 @@ const (
 	deletionStarted
 )
 
-// beginRequest returns the function that records the outcome.
-func (h *history) beginRequest(namespace, name string, how removal) func(outcome) {
+// beginRequest returns the function that records the outcome. decided is when the product began to decide on the request.
+func (h *history) beginRequest(namespace, name string, how removal, decided time.Time) func(outcome) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	i, now := len(h.requests), time.Now()
 	h.requests = append(h.requests, request{
-		plane: h.planes[namespace], name: name, removal: how, began: h.reachedAt(now), known: h.reachedAt(now.Add(-cacheLag)),
+		plane: h.planes[namespace], name: name, removal: how, began: h.reachedAt(now), known: h.reachedAt(decided.Add(-cacheLag)),
 	})
 	return func(result outcome) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
 		r := &h.requests[i]
 		r.ended, r.effective, r.startsDeletion = true, result != failed, result == deletionStarted
+		at := func(t time.Time) float64 { return t.Sub(h.a.began).Seconds() }
+		r.timing = fmt.Sprintf("decided from %.1fs, sent at %.1fs, answered at %.1fs", at(decided), at(now), at(time.Now()))
 		r.unguarded = !r.startsDeletion && time.Since(now) >= webhookTimeout
 		r.isLate = how == byEviction && result == succeeded && time.Since(now) >= evictionTime
 	}

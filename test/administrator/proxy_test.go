@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
+	"sync"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -23,6 +25,10 @@ type proxy struct {
 	transport  http.RoundTripper
 	// isProduct is true for the controller and the server, whose deletions of pods the guard does not see.
 	isProduct bool
+
+	mu sync.Mutex
+	// ledgerRead is when the guard's Lease was last read, and admissionBegan is the last such time that led to a write.
+	ledgerRead, admissionBegan time.Time
 }
 
 func (a *administrator) newProxy(user *rest.Config) *proxy {
@@ -39,6 +45,7 @@ var memberPath = regexp.MustCompile(`/namespaces/([^/]+)/(pods|virtualmachines|v
 
 // RoundTrip completes a write even if its client has been killed, so that the outcome is known.
 func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
+	p.trackAdmission(r)
 	path := memberPath.FindStringSubmatch(r.URL.Path)
 	if path == nil || r.Method == http.MethodGet || path[2] == "pods" && r.Method == http.MethodPatch {
 		return p.transport.RoundTrip(r)
@@ -47,10 +54,39 @@ func (p *proxy) RoundTrip(r *http.Request) (*http.Response, error) {
 	if isDryRun(r) {
 		return p.transport.RoundTrip(r)
 	}
-	end := p.history.beginRequest(path[1], path[3], p.removalOf(r, path[2]))
+	how, decided := p.removalOf(r, path[2]), time.Now()
+	if how == "" && path[2] == "pods" {
+		decided = p.lastAdmission()
+	}
+	end := p.history.beginRequest(path[1], path[3], how, decided)
 	response, err := p.transport.RoundTrip(r)
 	end(outcomeOf(response))
 	return response, err
+}
+
+// trackAdmission follows the controller's admissions, each of which reads the Lease first and writes it last.
+func (p *proxy) trackAdmission(r *http.Request) {
+	if !strings.HasSuffix(r.URL.Path, "/leases/"+evictionsLease) || r.URL.Query().Has("dryRun") {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if r.Method == http.MethodGet {
+		p.ledgerRead = time.Now()
+	} else {
+		p.admissionBegan = p.ledgerRead
+	}
+}
+
+// lastAdmission returns when the decision on the product's deletion of a pod began, or else the present. The guard decides on an
+// eviction after it has been sent, but the controller decides on a deletion before, and on a busy machine that takes seconds.
+func (p *proxy) lastAdmission() time.Time {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if time.Since(p.admissionBegan) > webhookTimeout {
+		return time.Now()
+	}
+	return p.admissionBegan
 }
 
 func (p *proxy) removalOf(r *http.Request, resource string) removal {

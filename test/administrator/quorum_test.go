@@ -2,6 +2,7 @@ package administrator
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -165,7 +166,7 @@ func (o *observer) checkDisruption(p *plane, m *member, r *request) {
 		if r.unguarded {
 			broken = ruleUnguarded
 		}
-		o.report(broken, format, args...)
+		o.report(broken, "%s (%s)", fmt.Sprintf(format, args...), r.timing)
 	}
 	if m.diverted <= r.known {
 		report(ruleBlank, "%s was taken down although its VM names a claim without its data", m.name)

@@ -35,7 +35,7 @@ var (
 	taints = strings.Join(drainTaints, "|")
 	// In these, the removal of A has been allowed, and has waited for a slow webhook for longer than an eviction counts.
 	slowDeletion = "await-checks P; add-webhook P deletions|both 8s; empty A " + marks + " delete; linger; "
-	slowEviction = "await-checks P; add-webhook P evictions 8s; empty A " + marks + " evict; linger; "
+	slowEviction = "await-checks P; add-webhook P both 8s; empty A " + marks + " evict; linger; "
 )
 
 var scenes = []scene{
