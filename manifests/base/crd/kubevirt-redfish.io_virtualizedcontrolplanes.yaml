@@ -86,7 +86,7 @@ spec:
               acceptedRules:
                 description: |-
                   AcceptedRules lists `kubevirt-redfish lint` rules, such as pinned-disk, that lint and the Compliant condition ignore.
-                  With etcd-health, drains and rollouts go on although the target cluster is not connected, and can then end etcd's quorum.
+                  With etcd-health, drains and rollouts go on although etcd is not verified, and can then end its quorum.
                 items:
                   enum:
                   - members
@@ -139,7 +139,8 @@ spec:
                   resetProtection:
                     description: |-
                       ResetProtection applies when a Redfish client powers off, restarts or pauses a member. If it is not set, the reset
-                      of a healthy member gets 409 if that leaves no quorum while another voter is evicted, restarting or has failed.
+                      of a healthy or stabilizing member gets 409 if that leaves no quorum while another voter is evicted, restarting or
+                      has failed, or was powered off while it waited for a drained node.
                       Refuse responds 409 for a ready member whenever another voter is down, Warn only logs that, and Off does neither.
                       A request that accepts the risk QuorumLoss always passes.
                     enum:
