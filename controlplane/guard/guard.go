@@ -68,8 +68,6 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	if r.dryRun && r.pod.Name == probePod {
 		return deny(probeReply)
 	}
-	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
-	defer cancel()
 	d, err := g.decide(ctx, r)
 	if err != nil {
 		g.recordFailure(r, err)
@@ -91,7 +89,8 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	case !d.Problem.Exists():
 		return admission.Allowed("")
 	case r.way == quorum.Deletion:
-		return deny("during a drain, deleting a member's pod counts as an eviction: " + d.Blocker + "; try again, or see `kubevirt-redfish override`")
+		return deny("during a drain, deleting a member's pod counts as an eviction: " + d.Blocker +
+			"; try again, or see `kubevirt-redfish override`")
 	default:
 		return deny(d.Blocker)
 	}
@@ -99,6 +98,8 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 
 // decide returns the zero decision for a pod that belongs to no guarded member, and for a deletion outside a drain.
 func (g *guard) decide(ctx context.Context, r removal) (eviction.Decision, error) {
+	ctx, cancel := context.WithTimeout(ctx, decisionTimeout)
+	defer cancel()
 	pod, err := g.runningPod(ctx, r.pod)
 	if pod == nil {
 		return eviction.Decision{}, err
@@ -205,8 +206,8 @@ func deny(reason string) admission.Response {
 
 // denyUntilDeleted makes the drain try again, and then find the pod terminating or gone.
 func denyUntilDeleted(d eviction.Decision) admission.Response {
-	response := deny("member " + d.Member.Name + " of " + d.Group.Name + " may go, and the controller is deleting its pod to get it past the " +
-		"PodDisruptionBudget; try again, and if it stays, see the Events in namespace " + d.Group.Namespace)
+	response := deny("member " + d.Member.Name + " of " + d.Group.Name + " may go, and the controller is deleting its pod " +
+		"to get it past the PodDisruptionBudget; try again, and if it stays, see the Events in namespace " + d.Group.Namespace)
 	response.Result.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Type: eviction.CausePodDeletionStarted}}}
 	return response
 }

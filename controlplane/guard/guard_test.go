@@ -75,7 +75,8 @@ const deletionStarted = "PodDeletionStarted"
 
 // startReplica returns a guard, and a function that waits for the deletions that it has started.
 func (c *testCluster) startReplica(cache client.Client) (g *guard, stop func()) {
-	g = newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: func() time.Time { return c.now }, Logger: slog.New(slog.DiscardHandler)})
+	now := func() time.Time { return c.now }
+	g = newGuard(cache, c, c.recorder, Options{Namespace: "ours", Now: now, Logger: slog.New(slog.DiscardHandler)})
 	ctx, cancel := context.WithCancel(c.t.Context())
 	var wg sync.WaitGroup
 	wg.Go(func() { g.deletePods(ctx) })

@@ -154,6 +154,23 @@ func TestPodIsDeletedOutsideTheWebhookWithTimeForSlowWebhooks(t *testing.T) {
 	})
 }
 
+func TestDeletionStartsAlthoughTheDecisionHasUsedUpItsTime(t *testing.T) {
+	// A handover that races with the timeout would succeed in every other run.
+	for range 10 {
+		synctest.Test(t, func(t *testing.T) {
+			o := sickMemberDrain(cordon)
+			o.VMs[0].Annotations[markers.ResetProtection] = "Warn"
+			c := newCluster(t, o)
+			c.beforeVMPatch(func() error {
+				time.Sleep(decisionTimeout + time.Second)
+				return context.DeadlineExceeded
+			})
+			require.Equal(t, deletionStarted, c.review("cp1/prod-0", "{}"))
+			require.False(t, c.hasPod("prod-0"))
+		})
+	}
+}
+
 func TestFailedDeletionLeavesAnEventAndIsTriedAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := newCluster(t, sickMemberDrain(cordon))

@@ -93,7 +93,8 @@ func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.
 		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, quorum.LatecomerTolerations())
 	})
 	if err != nil {
-		return r.reportFailure(ctx, m, "failed to let "+m.Name+" start on a node that is being drained, so put one back in service until it runs", err)
+		what := "failed to let " + m.Name + " start on a node that is being drained, so put one back in service until it runs"
+		return r.reportFailure(ctx, m, what, err)
 	}
 	event.Type = corev1.EventTypeWarning
 	event.Message += ", so " + m.Name + " may start on a node that is being drained; it is evicted again when that node's drain can continue"

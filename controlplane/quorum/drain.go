@@ -134,6 +134,7 @@ func findCycle(nodes []string, edges map[string][]string) []string {
 // String says how to end the deadlock if the controller cannot.
 func (d Deadlock) String() string {
 	return "the drains of " + strings.Join(d, " and ") + " wait for each other; uncordon " + d[0] +
-		" and end any NodeMaintenance or other drain that has tainted it, until its members are running, unless the controller resolves this within a minute; " +
+		" and end any NodeMaintenance or other drain that has tainted it, until its members are running, " +
+		"unless the controller resolves this within a minute; " +
 		"OpenShift's machine-config operator cordons it again, so during an upgrade there, free another node for them, or risk quorum with an override of " + d[0]
 }

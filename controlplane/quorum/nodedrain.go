@@ -84,7 +84,9 @@ func NodeForLatecomers(node *corev1.Node) *corev1.Node {
 func withoutTaints(node *corev1.Node, keys []string) *corev1.Node {
 	node = node.DeepCopy()
 	node.Spec.Unschedulable = false
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool { return isDrainTaint(t) && slices.Contains(keys, t.Key) })
+	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
+		return isDrainTaint(t) && slices.Contains(keys, t.Key)
+	})
 	return node
 }
 

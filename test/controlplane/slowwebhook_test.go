@@ -109,7 +109,7 @@ func TestSlowWebhookDoesNotKeepANodeFromBeingDrained(t *testing.T) {
 			// The webhook delays two evictions, the controller's deletion and the kubelet's.
 			drain := e.drain(host)
 			require.Zero(t, drain.ExitWithin(t, harness.Timeout+4*c.delay), drain.Text())
-			require.NotEqual(t, old, e.vmi("cp-0").UID)
+			e.eventually("the member has left", func() bool { return e.vmi("cp-0").UID != old })
 		})
 	}
 }
