@@ -40,7 +40,7 @@ func (o *Objects) checkPDBs(g *Group) {
 				"PodDisruptionBudget "+pdb.Name+" can never be met", fmt.Sprintf("set minAvailable to the integer %d", want))
 		}
 		keepsAllButOne := have != nil && have.IntValue() >= want
-		if keepsAllButOne && g.isProbedBy(selector) && g.StoppedByRefusedEviction() == nil {
+		if keepsAllButOne && g.isProtectedBy(selector) {
 			g.HasProtectingPDB = true
 		}
 	}
@@ -51,16 +51,16 @@ func (o *Objects) checkPDBs(g *Group) {
 	}
 }
 
-// isProbedBy reports whether a PDB with this selector sees the readiness of every guest. Without a probe, a pod is ready
-// long before its etcd.
-func (g *Group) isProbedBy(selector labels.Selector) bool {
+// isProtectedBy reports whether a PDB with this selector sees the readiness of every guest, and its refusal keeps them running.
+// Without a probe, a pod is ready long before its etcd.
+func (g *Group) isProtectedBy(selector labels.Selector) bool {
 	isMissed := func(m *Member) bool {
 		if m.Pod == nil {
 			return false
 		}
 		return !selector.Matches(labels.Set(m.Pod.Labels)) || m.VMI.Spec.ReadinessProbe == nil
 	}
-	return g.First(isMissed) == nil
+	return g.First(isMissed) == nil && g.StoppedByRefusedEviction() == nil
 }
 
 func launcherLabels(g *Group, m *Member) labels.Set {
