@@ -27,6 +27,7 @@ var remedies = []remedy{
 	{`see the Events of pod`, (*administrator).repairStorage},
 	{`remove it from etcd and delete its Node`, (*administrator).retireVoter},
 	{`check its etcd, API server`, (*administrator).finishScaleDown},
+	{`check its etcd, API server`, (*administrator).restartOnOwnDisks},
 	{`check the target cluster's etcd members`, (*administrator).restoreQuorum},
 	{`kubevirt-redfish connect`, (*administrator).acceptMissingEvidence},
 	{`as a clone does`, (*administrator).removeClone},
@@ -108,6 +109,12 @@ func (a *administrator) finishScaleDown(r refusal) bool {
 	}
 	a.leaveEtcd([]string{plane, "done"})
 	return true
+}
+
+// restartOnOwnDisks applies to a guest that has started on the blank destinations of a storage migration, which was then cancelled.
+func (a *administrator) restartOnOwnDisks(r refusal) bool {
+	vm, vmi := a.history.latest(memberRef(kindVM, r.member)), a.history.latest(memberRef(kindVMI, r.member))
+	return vm != nil && vmi != nil && !vm.hardware.isIdentical(vmi.hardware) && a.restartVM(r)
 }
 
 // restoreQuorum is etcd's --force-new-cluster. The voters that are down join again when they are back.
