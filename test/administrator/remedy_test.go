@@ -1,6 +1,7 @@
 package administrator
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,7 +28,6 @@ var remedies = []remedy{
 	{`see the Events of pod`, (*administrator).repairStorage},
 	{`remove it from etcd and delete its Node`, (*administrator).retireVoter},
 	{`check its etcd, API server`, (*administrator).finishScaleDown},
-	{`check its etcd, API server`, (*administrator).restartOnOwnDisks},
 	{`check the target cluster's etcd members`, (*administrator).restoreQuorum},
 	{`kubevirt-redfish connect`, (*administrator).acceptMissingEvidence},
 	{`as a clone does`, (*administrator).removeClone},
@@ -35,6 +35,7 @@ var remedies = []remedy{
 	{`add a node`, (*administrator).makeRoom},
 	{`set allowDowntime`, (*administrator).allowDowntime},
 	{`back into the VM`, func(a *administrator, r refusal) bool { return a.cancelMigration(r.member) }},
+	{`back into the VM|check its etcd, API server`, (*administrator).restartOnOwnDisks},
 	{`restart the VM yourself`, (*administrator).restartVM},
 	{`ISO|would boot from CD`, (*administrator).eject},
 	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
@@ -114,7 +115,11 @@ func (a *administrator) finishScaleDown(r refusal) bool {
 // restartOnOwnDisks applies to a guest that has started on the blank destinations of a storage migration, which was then cancelled.
 func (a *administrator) restartOnOwnDisks(r refusal) bool {
 	vm, vmi := a.history.latest(memberRef(kindVM, r.member)), a.history.latest(memberRef(kindVMI, r.member))
-	return vm != nil && vmi != nil && !vm.hardware.isIdentical(vmi.hardware) && a.restartVM(r)
+	m, hasMigrated := a.migrations[r.member]
+	if !hasMigrated || vm == nil || vmi == nil {
+		return false
+	}
+	return vm.hardware.isIdentical(m.hardware) && maps.Equal(vmi.hardware.claims, m.destinations) && a.restartVM(r)
 }
 
 // restoreQuorum is etcd's --force-new-cluster. The voters that are down join again when they are back.
