@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/guest"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/modeltest"
@@ -124,7 +125,7 @@ func TestInterruptedInstallationBootsItsImageAgain(t *testing.T) {
 				f.waitForNextGuest(t, installer.VMI.UID)
 				f.waitForBoots(t, "cd cd")
 				// The first successor may have been created before the server had reacted.
-				require.Equal(t, model.InstallationRunning, f.restartGuest(t).Installation().Phase)
+				require.Equal(t, record.InstallationRunning, f.restartGuest(t).Installation().Phase)
 				f.waitForBoots(t, "cd cd cd")
 			})
 		}

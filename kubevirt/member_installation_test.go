@@ -44,13 +44,13 @@ func TestRestartedMemberKeepsInstallingUntilItIsHealthy(t *testing.T) {
 				b.resetVM(t, "prod-0", redfish.ResetForceRestart)
 				b.waitFor(t, "prod-0", func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != first.VMI.UID })
 				second := b.waitForMemberBoots(t, 2)
-				require.True(t, record.IsInstalling(second.VM.Annotations.MediaCd))
+				require.True(t, record.PhaseOf(second.VM.Annotations.MediaCd).IsInstalling())
 
 				report.Phase = record.MemberHealthy // as a connected target cluster shows
 				report.VMI = second.VMI.UID
 				s.setReport(t, b, "prod-0", report)
 				b.waitFor(t, "prod-0", func(m *model.Machine) bool {
-					return !record.IsInstalling(m.VM.Annotations.MediaCd) && hasCDLeftBootOrder(m)
+					return !record.PhaseOf(m.VM.Annotations.MediaCd).IsInstalling() && hasCDLeftBootOrder(m)
 				})
 			})
 		}

@@ -158,7 +158,7 @@ func (m *Member) mayRunDisc(t Timing) bool {
 	rebooted := m.Started.After(since) && m.Started.Before(since.Add(t.Install))
 	startedForInstaller := m.installerBoot().VMI != "" // as for a second attempt, which is no reboot either
 	// The server tells a reboot from an eviction, a crash or a power cut.
-	wasInterrupted := m.VM != nil && record.IsInstalling(m.VM.Annotations[markers.MediaCd])
+	wasInterrupted := m.VM != nil && record.PhaseOf(m.VM.Annotations[markers.MediaCd]).IsInstalling()
 	return !rebooted || startedForInstaller || wasInterrupted
 }
 

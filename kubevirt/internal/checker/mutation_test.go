@@ -52,7 +52,7 @@ func misreading(change func(*model.Machine) *model.Machine) mutation {
 }
 
 // misreadingPermit returns a mutation of what every job knows about when the image in the CD may start.
-func misreadingPermit(change func(*model.BootPermit)) mutation {
+func misreadingPermit(change func(*record.BootPermit)) mutation {
 	return misreading(func(m *model.Machine) *model.Machine {
 		cd := m.Medium(redfish.MediaCd)
 		if cd == nil {
@@ -167,14 +167,15 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 			scope{bound{racing: 1}, "Always VM: running an installer; without reb", "reboots"}, installerRunsOnce,
 		},
 		"an inserted image is put behind any disk": {
-			misreadingPermit(func(p *model.BootPermit) {
-				p.Installing = p.Once
-				p.Unused = false
+			misreadingPermit(func(p *record.BootPermit) {
+				if p.Phase.IsRestricted() {
+					p.Phase = record.InstallationRunning
+				}
 			}),
 			scope{bound{calm: 1}, "Always VM: off; with reb", "Insert"}, imageIsWanted,
 		},
 		"an installation goes on with another disk": {
-			misreadingPermit(func(p *model.BootPermit) { p.Claims = nil }),
+			misreadingPermit(func(p *record.BootPermit) { p.Claims = nil }),
 			scope{bound{calm: 2}, "new; with reb", "Insert|exchanged"}, imageIsWanted,
 		},
 		"a request ignores its list": {
@@ -200,11 +201,11 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 			scope{bound{calm: 2}, "Always VM: off; with reb", "^BootImage with On|exchanged"}, imageIsWanted,
 		},
 		"a worker's reboot ends its installation": {
-			misreadingPermit(func(p *model.BootPermit) { p.FromInsertMedia = false }),
+			misreadingPermit(func(p *record.BootPermit) { p.FromInsertMedia = false }),
 			scope{bound{calm: 1}, "waiting in an agent", "reboots"}, imageStays,
 		},
 		"the image of a BootImage is always enabled": {
-			misreadingPermit(func(p *model.BootPermit) { *p = model.BootPermit{Enabled: true} }),
+			misreadingPermit(func(p *record.BootPermit) { *p = record.BootPermit{Enabled: true} }),
 			imageScope, imageLeaves,
 		},
 		"an eviction counts as the installer's reboot": {

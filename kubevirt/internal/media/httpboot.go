@@ -22,7 +22,6 @@ func (r *Reconciler) MediumFor(ctx context.Context, m *model.Machine, change red
 	current := m.Medium(redfish.MediaCd)
 	if change.EnableDevice != nil { // no other drive is ever disabled
 		enabled := *cmp.Or(m.Installation().CD, r.EmptyMedium(m))
-		enabled.Once = false
 		enabled.Enabled = true
 		return &enabled, nil
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/plan"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
@@ -61,8 +62,8 @@ func (in *insertion) prepareUpload(ctx context.Context, options oem.BootImageOpt
 // Medium returns a new insertion of the image for the machine's CD.
 func (s StagedImage) Medium(m *model.Machine) *model.Medium {
 	medium := s.in.numbered(m)
-	medium.LegacyPVC = ""                  // it stays with the CD until the action is applied
-	medium.BootPermit = model.BootPermit{} // it gets its own then
+	medium.LegacyPVC = ""                   // it stays with the CD until the action is applied
+	medium.BootPermit = record.BootPermit{} // it gets its own then
 	return &medium
 }
 

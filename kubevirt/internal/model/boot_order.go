@@ -80,7 +80,7 @@ func (l BootDevices) WithImageIn(drive string) BootDevices {
 	return l
 }
 
-// WithDisabledCD notes [Installation.IsCDDisabled]. It returns l.
+// WithDisabledCD notes [DesiredDrive.Disabled]. It returns l.
 func (l BootDevices) WithDisabledCD(disabled bool) BootDevices {
 	for _, d := range l {
 		// The legacy implementation's drive is part of the user's order. Whoever has put it first has selected it.

@@ -13,7 +13,8 @@ import (
 // It includes what has happened since the VM's annotations were written. It is computed on demand, because a copy in each
 // cached machine would take too much memory.
 type Installation struct {
-	Phase InstallationPhase
+	// Phase is that of CD. It is [record.ImageUntracked] if the drive is empty, or if a client has enabled it.
+	Phase record.InstallationPhase
 	// CD is the medium of the virtual CD as it should be stored. It is the stored one, possibly nil, if that is up to date.
 	CD *Medium
 	// Record is [Machine.InstallerBoot].
@@ -26,28 +27,9 @@ type Installation struct {
 	// CanFindImage is true if the active VMI has UEFI, and an image that nothing selects. OVMF starts even a drive without a
 	// bootOrder if nothing else boots.
 	CanFindImage bool
-	// IsCDDisabled is true if a new VMI has the virtual CD in its boot order only if a client selects it.
-	IsCDDisabled bool
 	// SurvivesReboot is true if a reboot that the log shows does not end the installation.
 	SurvivesReboot bool
 }
-
-// InstallationPhase is how far the installation from an image is. It can outlast any number of VMIs. Until it has finished,
-// the image stays behind the disk in the boot order, and boots again after an eviction, a crash or a power cut.
-type InstallationPhase uint8
-
-const (
-	// NoInstallation means that the drive is empty, or that no installation from its image has begun.
-	NoInstallation InstallationPhase = iota
-	// InstallationAwaited has yet to get its first guest: KubeVirt.BootImage is starting one, or the disks are blank.
-	InstallationAwaited
-	// InstallationRunning has an active VMI.
-	InstallationRunning
-	// InstallationInterrupted has lost its VMI, and the next one continues it.
-	InstallationInterrupted
-	// InstallationFinished leaves the image inserted, but out of the boot order.
-	InstallationFinished
-)
 
 // InstallerTarget is what a VMI was started to boot, with a one-time boot or to continue an installation.
 type InstallerTarget uint8
@@ -71,11 +53,10 @@ func (m *Machine) Installation() Installation {
 		return Installation{}
 	}
 	cd := m.currentCD()
-	i := Installation{CD: cd, IsCDDisabled: m.isCDDisabled(cd), SurvivesReboot: cd != nil && m.survivesReboot(cd.BootPermit)}
+	i := Installation{Phase: cd.orderPhase(), CD: cd, SurvivesReboot: cd != nil && m.survivesReboot(cd.BootPermit)}
 	i.Record = m.installerBoot(cd)
 	i.Target = m.installerTarget(i.Record)
-	i.Phase = m.installationPhase(cd, i.Target)
-	if m.hasUnselectedImage(cd) {
+	if i.Phase.IsRestricted() && m.IsActive() && !m.Override().SelectsVirtualCD() {
 		h := &m.VMI.Hardware
 		i.IsImageBehindDisk = h.fallsThroughTo(cdDrive(cd))
 		i.CanFindImage = h.EFI && (cd.IsAdopted() || h.Drive(redfish.MediaCd).volume() != "")
@@ -99,7 +80,7 @@ func (i Installation) MayRunInstaller(now time.Time) bool {
 // MustNotBootImage reports whether the active VMI can still reach an image that has left the boot order. The service
 // follows the log of such a VMI, and replaces it if the firmware starts the image.
 func (i Installation) MustNotBootImage() bool {
-	return i.IsCDDisabled && (i.IsImageBehindDisk || i.CanFindImage)
+	return i.Phase.IsLeftOut() && (i.IsImageBehindDisk || i.CanFindImage)
 }
 
 func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
@@ -114,32 +95,9 @@ func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 	return InstallerOther
 }
 
-func (m *Machine) installationPhase(cd *Medium, target InstallerTarget) InstallationPhase {
-	if !cd.IsInserted() {
-		return NoInstallation
-	}
-	switch {
-	case m.isCDDisabled(cd) && !cd.Unused:
-		return InstallationFinished
-	case !m.isUnfinished(cd):
-		return NoInstallation
-	case cd.isForBlankDisks(), m.awaitsImageGuest():
-		return InstallationAwaited
-	case target != NoInstaller:
-		return InstallationRunning
-	default:
-		return InstallationInterrupted
-	}
-}
-
-// hasUnselectedImage reports whether the VM is active, and has an image that may start only during its installation.
-func (m *Machine) hasUnselectedImage(cd *Medium) bool {
-	if !cd.IsInserted() || !cd.Once || !m.IsActive() {
-		return false
-	}
-	b := m.Override()
-	return !b.BootsVirtualCD() && b.CDPosition == nil
-}
+// SelectsVirtualCD reports whether a client has asked for whatever the virtual CD holds, with the override or by moving the
+// drive in the persistent order.
+func (b *BootState) SelectsVirtualCD() bool { return b.BootsVirtualCD() || b.CDPosition != nil }
 
 // fallsThroughTo requires the drive to be the first CD, because the log does not say which drive is which.
 func (h *Hardware) fallsThroughTo(drive string) bool {

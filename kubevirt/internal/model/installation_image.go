@@ -9,60 +9,31 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
-// This file has the rule for when an image may start. The firmware falls through a disk that fails to boot, and an
-// unattended installer then overwrites it. So unless a client selects the virtual CD, it is in the boot order only while no
-// disk may hold data, or while the installation from its image is unfinished. docs/design/installer-reboot.md explains it.
-
-// BootPermit is the part of a [Medium] that says whether its image may start without being selected. 0.6.0 obeys Once
-// and Installing. It drops the other fields, which can only end an installation sooner.
-type BootPermit struct {
-	// Once is true if the image is in the boot order only while Installing is true. It is false if a client has enabled the
-	// drive, if the VM has nothing to overwrite, and for an image that 0.6.0 or the legacy implementation has inserted.
-	Once bool `json:"once,omitempty"`
-	// Installing is true until the installation has ended. The controller reads it with [record.IsInstalling].
-	Installing bool `json:"installing,omitempty"`
-	// Unused is true until a VMI can boot the image. Installing is then true only if the disks are blank.
-	Unused bool `json:"unused,omitempty"`
-	// Enabled is true if a client has enabled the drive's boot option. That lasts until the next eject.
-	Enabled bool `json:"enabled,omitempty"`
-	// FromInsertMedia is false for the image of KubeVirt.BootImage. Any other may be a discovery ISO, in which a worker waits.
-	FromInsertMedia bool `json:"insertMedia,omitempty"`
-	// Claims are the PVCs that the installation may overwrite. It is nil for an image of an earlier release.
-	Claims []string `json:"claims,omitzero"`
-}
-
-func (p BootPermit) equal(other BootPermit) bool {
-	flags := func(p BootPermit) [5]bool {
-		return [...]bool{p.Once, p.Installing, p.Unused, p.Enabled, p.Claims == nil}
-	}
-	return flags(p) == flags(other) && slices.Equal(p.Claims, other.Claims)
-}
-
-// isForBlankDisks reports whether the image is in the boot order only because the disks were blank when it was inserted.
-func (p BootPermit) isForBlankDisks() bool { return p.Installing && p.Unused }
-
-// ended returns the permit of an image that has left the boot order, unless a client has enabled it.
-func (p BootPermit) ended() BootPermit {
-	p.Once = !p.Enabled
-	p.Installing = false
-	return p
-}
+// This file finds the phase that an image begins in, and the observations that move it on.
 
 // PermitForInsertion returns the permit of an image that a client inserts into the virtual CD now.
-func (m *Machine) PermitForInsertion(claims Claims, now time.Time) BootPermit {
-	p := BootPermit{FromInsertMedia: true, Unused: true, Claims: m.VM.Template.writableClaims()}
-	p.Enabled = m.Medium(redfish.MediaCd).isEnabledTray()
-	p.Once = !p.Enabled && m.hasStorage()
-	p.Installing = p.Once && m.hasUntouchedDisks() && !m.DataReason(claims, now).MayHoldData()
+func (m *Machine) PermitForInsertion(claims Claims, now time.Time) record.BootPermit {
+	p := record.BootPermit{Phase: record.ImageUnselected, FromInsertMedia: true, Claims: m.VM.Template.writableClaims()}
+	switch {
+	case m.Medium(redfish.MediaCd).isEnabledTray():
+		p.Enabled = true
+	case !m.hasStorage():
+		p.Phase = record.ImageHarmless
+	case m.hasUntouchedDisks() && !m.DataReason(claims, now).MayHoldData():
+		p.Phase = record.InstallationAwaited
+	}
 	return p
 }
 
 // PermitForBootImage returns the permit of an image that KubeVirt.BootImage is about to boot. The image stays in the boot
 // order only if it is the VM's one system, and has nothing to overwrite.
-func (m *Machine) PermitForBootImage() BootPermit {
+func (m *Machine) PermitForBootImage() record.BootPermit {
+	p := record.BootPermit{Phase: record.ImageUntracked, Claims: m.VM.Template.writableClaims()}
 	canBootOther := len(m.NextBootWithImage(&noOverride).Devices) > 1
-	once := canBootOther || m.hasStorage()
-	return BootPermit{Once: once, Installing: once, Claims: m.VM.Template.writableClaims()}
+	if canBootOther || m.hasStorage() {
+		p.Phase = record.InstallationRunning
+	}
+	return p
 }
 
 // hasStorage reports whether the VM has any disk that keeps data. A host device may be a drive.
@@ -101,7 +72,7 @@ func (h *Hardware) hasClaimBeyond(names []string) bool {
 // isCDDisabled reports whether the virtual CD, with this medium or none, is in the boot order only if a client selects it.
 func (m *Machine) isCDDisabled(cd *Medium) bool {
 	if cd.IsInserted() {
-		return cd.Once && !cd.Installing
+		return cd.orderPhase().IsLeftOut()
 	}
 	// A VMI keeps its boot order, so an empty tray in it would start whatever is inserted later.
 	return !cd.isEnabledTray() && m.hasStorage()
@@ -110,16 +81,26 @@ func (m *Machine) isCDDisabled(cd *Medium) bool {
 // isEnabledTray reports whether a client has enabled the drive for its next image. m may be nil.
 func (m *Medium) isEnabledTray() bool { return m != nil && m.Enabled && !m.IsInserted() }
 
-// isUnfinished reports whether the medium, which may be nil, is in the boot order only until its installation ends.
-func (m *Machine) isUnfinished(cd *Medium) bool {
-	return cd != nil && cd.Installing || m.isFromRelease(cd)
+// orderPhase returns the phase as far as it decides about the boot order. That of an empty or an enabled drive does not. m may be nil.
+func (m *Medium) orderPhase() record.InstallationPhase {
+	if !m.IsInserted() || m.Enabled {
+		return record.ImageUntracked
+	}
+	return m.Phase
 }
 
-// isFromRelease reports whether 0.6.0 or the legacy implementation has inserted the image, which left it in the boot
-// order for good. Nothing tells how far its installation is, so only a boot from disk ends it.
-func (m *Machine) isFromRelease(cd *Medium) bool {
-	isInBootOrder := cd.Is(MediaReady) && !cd.Once
-	return isInBootOrder && !cd.Enabled && m.hasStorage()
+// isUnfinished reports whether the medium, which may be nil, has an installation that has yet to end.
+func (m *Machine) isUnfinished(cd *Medium) bool {
+	return cd != nil && cd.Phase.IsInstalling() || m.isUntrackedBesideDisks(cd)
+}
+
+// isUntrackedBesideDisks reports whether the image could overwrite a disk, and is in the boot order all the same, as 0.6.0 and
+// the legacy implementation have left it. It counts as unfinished until a boot from disk is seen.
+func (m *Machine) isUntrackedBesideDisks(cd *Medium) bool {
+	if !cd.Is(MediaReady) || cd.Enabled {
+		return false
+	}
+	return !cd.Phase.IsRestricted() && m.hasStorage()
 }
 
 // currentCD is [Installation.CD] alone, for the boot order, which is needed far more often than the rest.
@@ -128,35 +109,39 @@ func (m *Machine) currentCD() *Medium {
 	if !cd.IsInserted() || cd.IsNewerFormat() {
 		return cd
 	}
-	permit := m.afterEnd(cd, m.afterBegin(cd))
-	if permit.equal(cd.BootPermit) {
+	p, begin := cd.BootPermit, m.observeBegin(cd)
+	p.Phase = nextPhase(p.Phase, begin)
+	if begin == selectedBoot && m.VMI != nil { // the template may have other disks by now
+		p.Claims = m.VMI.Hardware.writableClaims()
+	}
+	if p.Phase.IsInstalling() || m.isUntrackedBesideDisks(cd) {
+		p.Phase = nextPhase(p.Phase, m.observeEnd(cd, p))
+	}
+	hasSameClaims := slices.Equal(p.Claims, cd.Claims) && (p.Claims == nil) == (cd.Claims == nil)
+	if p.Phase == cd.Phase && hasSameClaims {
 		return cd
 	}
 	next := *cd
-	next.BootPermit = permit
+	next.BootPermit = p
 	return &next
 }
 
-// afterBegin returns the medium's permit, with an installation if a VMI has begun one.
-func (m *Machine) afterBegin(cd *Medium) BootPermit {
-	p := cd.BootPermit
+// observeBegin returns how a VMI has begun an installation, if one has.
+func (m *Machine) observeBegin(cd *Medium) observation {
 	if !cd.Is(MediaReady) {
-		return p
+		return nothingObserved
 	}
 	// An installation is left out if its end would change nothing. That of a member always matters, because the controller
 	// must not take its live ISO for the installed system.
-	isTracked := p.Once || m.memberReport() != nil
+	matters := cd.orderPhase().IsRestricted() || m.memberReport() != nil
 	switch {
-	case isTracked && m.hasBootedSelectedImage():
-		p.Installing = true
-		p.Unused = false
-		if m.VMI != nil { // the template may have other disks by now
-			p.Claims = m.VMI.Hardware.writableClaims()
-		}
-	case p.isForBlankDisks() && m.canVMIBoot(cd):
-		p.Unused = false
+	case matters && m.hasBootedSelectedImage():
+		return selectedBoot
+	case cd.Phase == record.InstallationAwaited && m.canVMIBoot(cd):
+		return imageReachable
+	default:
+		return nothingObserved
 	}
-	return p
 }
 
 // canVMIBoot reports whether there is a VMI that has this very image in its boot order.
@@ -168,40 +153,33 @@ func (m *Machine) canVMIBoot(cd *Medium) bool {
 	return h.UsesVolume(m.AttachedVolumeName(redfish.MediaCd, cd)) && imagePosition(h, cd) >= 0
 }
 
-// afterEnd returns the permit p, without its installation if that has ended.
-func (m *Machine) afterEnd(cd *Medium, p BootPermit) BootPermit {
-	if !p.Installing && !m.isFromRelease(cd) {
-		return p
+// observeEnd returns what has ended an unfinished installation, if anything has. p is the medium's permit after its begin.
+func (m *Machine) observeEnd(cd *Medium, p record.BootPermit) observation {
+	hasOtherDisk := p.Claims != nil && m.VM.Template.hasClaimBeyond(p.Claims)
+	awaitsVMIWatch := m.VM.HasVMI && m.VMI == nil // that VMI may have the image
+	isNoLongerBlank := p.Phase == record.InstallationAwaited && !m.hasUntouchedDisks() && !awaitsVMIWatch
+	if hasOtherDisk || isNoLongerBlank {
+		return disksChanged
 	}
-	if m.hasLostPermit(cd, p) {
-		return p.ended()
+	if m.isUntrackedBesideDisks(cd) && imagePosition(&m.VM.Template, cd) < 0 {
+		return leftBootOrder
 	}
 	last := m.lastInstaller()
-	hasBootedDisk := last.Disk || last.Describes(m.healthyMemberVMI())
+	if last.Disk || last.Describes(m.healthyMemberVMI()) {
+		return diskBooted
+	}
 	hasEndedItself := last.Rebooted || last.Describes(m.exitedUID)
 	// If the log has not shown the image's boot, it would not show that of the disk either.
 	mayReturn := m.survivesReboot(p) && last.HasStartedInstaller()
-	switch {
-	case hasBootedDisk:
-		return p.ended()
-	case hasEndedItself && !mayReturn:
-		p.Installing = false
+	if hasEndedItself && !mayReturn {
+		return guestExited
 	}
-	return p
-}
-
-// hasLostPermit reports whether the reason for which the image has stayed in the boot order no longer holds.
-func (m *Machine) hasLostPermit(cd *Medium, p BootPermit) bool {
-	hasOtherDisk := p.Claims != nil && m.VM.Template.hasClaimBeyond(p.Claims)
-	hasLeftBootOrder := m.isFromRelease(cd) && imagePosition(&m.VM.Template, cd) < 0
-	awaitsVMIWatch := m.VM.HasVMI && m.VMI == nil // that VMI may have the image
-	isNoLongerBlank := p.isForBlankDisks() && !m.hasUntouchedDisks() && !awaitsVMIWatch
-	return hasOtherDisk || hasLeftBootOrder || isNoLongerBlank
+	return nothingObserved
 }
 
 // survivesReboot reports whether the installation goes on after its guest has rebooted or powered off by itself, as a
 // worker does in a discovery ISO. A disk that has lost its boot entries may never boot, and so never end the installation.
-func (m *Machine) survivesReboot(p BootPermit) bool {
+func (m *Machine) survivesReboot(p record.BootPermit) bool {
 	return p.FromInsertMedia && !m.FirmwareSource().LosesBootEntries()
 }
 

@@ -116,7 +116,7 @@ func (l *LegacyState) convertMedium(m *Machine) {
 	}
 	if importing {
 		l.CD.State = MediaImporting
-		l.CD.BootPermit = BootPermit{Once: true, Unused: true, FromInsertMedia: true}
+		l.CD.BootPermit = record.BootPermit{Phase: record.ImageUnselected, FromInsertMedia: true}
 	}
 }
 

@@ -2,6 +2,7 @@ package model
 
 import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -30,7 +31,9 @@ func (r *VM) copiedMedium(device redfish.MediaID, original *Medium) *Medium {
 		medium.BootPermit = original.BootPermit
 	} else if d := r.Template.Disk(markers.CdDisk); d != nil && device == redfish.MediaCd {
 		// Nothing shows that the image was selected for these disks.
-		medium.Once = d.BootOrder == 0 || r.Template.hasPersistentDisk()
+		if d.BootOrder == 0 || r.Template.hasPersistentDisk() {
+			medium.Phase = record.InstallationFinished
+		}
 	}
 	return medium
 }

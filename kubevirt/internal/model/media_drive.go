@@ -32,7 +32,7 @@ type DesiredDrive struct {
 	Legacy bool
 	// Installing is true for a CD whose image has an unfinished installation.
 	Installing bool
-	// Disabled is [Installation.IsCDDisabled].
+	// Disabled is true for a CD that is in the boot order only if a client selects it.
 	Disabled bool
 }
 

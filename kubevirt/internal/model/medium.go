@@ -3,6 +3,7 @@ package model
 import (
 	"crypto/sha256"
 	"encoding/base32"
+	"encoding/json"
 	"regexp"
 	"strconv"
 	"strings"
@@ -37,7 +38,8 @@ type Medium struct {
 	Inherited bool `json:"inherited,omitempty"`
 	// HTTPBoot is true if the service inserted the image for the boot target UefiHttp. It then also ejects it.
 	HTTPBoot bool `json:"httpBoot,omitempty"`
-	BootPermit
+	// BootPermit is stored as a [record.StoredPermit].
+	record.BootPermit `json:"-"`
 	// Verify is the device's VerifyCertificate setting, the default for insertions. If nil, the configuration decides.
 	Verify *bool `json:"verify,omitempty"`
 	// Size in bytes and Fingerprint come from probing the URL. They are zero if the server did not respond in time.
@@ -70,6 +72,30 @@ type Medium struct {
 
 	// copiedVolume is the volume of a medium that came with the spec. It is never stored.
 	copiedVolume string
+}
+
+// storedMedium has the fields of a [Medium] without its methods.
+type storedMedium struct {
+	mediumFields
+	record.StoredPermit
+}
+
+type mediumFields Medium
+
+// MarshalJSON implements [json.Marshaler].
+func (m Medium) MarshalJSON() ([]byte, error) {
+	return json.Marshal(storedMedium{mediumFields(m), m.Stored()})
+}
+
+// UnmarshalJSON implements [json.Unmarshaler].
+func (m *Medium) UnmarshalJSON(data []byte) error {
+	var stored storedMedium
+	if err := json.Unmarshal(data, &stored); err != nil {
+		return err
+	}
+	*m = Medium(stored.mediumFields)
+	m.BootPermit = stored.StoredPermit.Permit()
+	return nil
 }
 
 const (
@@ -216,7 +242,7 @@ func (m *Medium) AsEjected(now time.Time) *Medium {
 		Since: m.Since, Ended: m.Ended, Ejected: now.UTC(), Message: m.Message, Remedy: m.Remedy,
 	}
 	next.LegacyPVC, next.Deferred = m.LegacyPVC, m.Deferred
-	next.Once = true // a release then keeps the empty drive out of the boot order too
+	next.Phase = record.InstallationFinished // an eject ends any installation
 	if m.State == MediaImporting {
 		next.Cancelled, next.Ended = true, now.UTC()
 	}

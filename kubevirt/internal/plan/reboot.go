@@ -48,7 +48,7 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 		endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
 		// A one-time boot can have a blank disk first. It runs on its VMI's disks, even if the VM has others by now.
 		isSelectedBoot := installation.Target == model.InstallerImage && !known.Continued && !known.HasShownBoot()
-		return patch, endsInstallation || installation.IsCDDisabled && !isSelectedBoot
+		return patch, endsInstallation || installation.Phase.IsLeftOut() && !isSelectedBoot
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
 }
@@ -58,7 +58,7 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 // together with a restart, and only if the search has just begun.
 func EjectFoundImage(m *model.Machine, now time.Time) Patch {
 	installation := m.Installation()
-	if !m.ShouldFollowLog() || !installation.CanFindImage || !installation.IsCDDisabled {
+	if !m.ShouldFollowLog() || !installation.CanFindImage || !installation.Phase.IsLeftOut() {
 		return Patch{}
 	}
 	return SetMedium(m, redfish.MediaCd, m.EjectedMedium(redfish.MediaCd, now), m.CapabilitiesInUse())

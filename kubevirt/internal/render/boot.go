@@ -17,7 +17,7 @@ func bootConditions(m *model.Machine, known *model.Capabilities, now time.Time) 
 			list = append(list, newCondition(redfish.HealthWarning, message, time.Time{}))
 		}
 	}
-	if isImageUnselected(m, model.NoInstallation) {
+	if isImageUnselected(m) {
 		list = append(list, newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{}))
 	}
 	return list

@@ -127,7 +127,7 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 	if installation.Target != model.InstallerImage {
 		return risk.ImageBoot{}
 	}
-	hasBootedDiskInstead := installation.IsImageBehindDisk && installation.IsCDDisabled
+	hasBootedDiskInstead := installation.IsImageBehindDisk && installation.Phase.IsLeftOut()
 	switch {
 	case installation.Image() == record.ImagePassedOver:
 		return risk.ImageBoot{State: risk.ImagePassedOver, Message: passedOverMessage(m)}
@@ -145,7 +145,7 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 func hasInstallationEnded(m *model.Machine) bool {
 	installation := m.Installation()
 	hasRun := installation.Image() != record.ImagePassedOver
-	return installation.Phase == model.InstallationFinished && hasRun && !m.BootAction().IsRunning()
+	return installation.Phase == record.InstallationFinished && hasRun && !m.BootAction().IsRunning()
 }
 
 func passedOverMessage(m *model.Machine) string {

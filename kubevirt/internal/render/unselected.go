@@ -3,6 +3,7 @@ package render
 import (
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
@@ -19,17 +20,14 @@ var unselectedImage = func() risk.Risk {
 	return r
 }()
 
-// isImageUnselected reports whether the virtual CD has an image in that phase which the next start would not try.
-func isImageUnselected(m *model.Machine, phase model.InstallationPhase) bool {
-	installation, b := m.Installation(), m.Override()
-	isLeftOut := installation.CD.IsInserted() && installation.IsCDDisabled
-	isSelected := b.BootsVirtualCD() || b.CDPosition != nil
-	return isLeftOut && installation.Phase == phase && !isSelected
+// isImageUnselected reports whether the virtual CD has an unused image that the next start would not try.
+func isImageUnselected(m *model.Machine) bool {
+	return m.Installation().Phase == record.ImageUnselected && !m.Override().SelectsVirtualCD()
 }
 
 // unselectedImageRisks is silent after an installation, when the user expects the disk to boot.
 func unselectedImageRisks(m *model.Machine) []risk.Risk {
-	if !isImageUnselected(m, model.NoInstallation) || m.BootAction().IsRunning() {
+	if !isImageUnselected(m) || m.BootAction().IsRunning() {
 		return nil
 	}
 	return []risk.Risk{unselectedImage}
@@ -37,10 +35,13 @@ func unselectedImageRisks(m *model.Machine) []risk.Risk {
 
 // unselectedImageCondition is for the drive. It has no message unless the image is out of the boot order.
 func unselectedImageCondition(m *model.Machine) redfish.Condition {
-	switch {
-	case isImageUnselected(m, model.NoInstallation):
+	if m.Override().SelectsVirtualCD() {
+		return redfish.Condition{}
+	}
+	switch m.Installation().Phase {
+	case record.ImageUnselected:
 		return newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{})
-	case isImageUnselected(m, model.InstallationFinished):
+	case record.InstallationFinished:
 		return newCondition(redfish.HealthOK, "The installation from this ISO has ended, so it has left the boot order. "+selectionRemedy, time.Time{})
 	default:
 		return redfish.Condition{}
