@@ -22,7 +22,8 @@ type remedy struct {
 
 // remedies are tried in this order. A refusal that matches none must end by itself.
 var remedies = []remedy{
-	{`power it on|runStrategy to Always`, (*administrator).startMember},
+	// A simulated guest on blank disks needs no installer.
+	{`power it on|runStrategy to Always|install it`, (*administrator).startMember},
 	{`restart it with`, (*administrator).restartHungMember},
 	{`start qemu-guest-agent`, func(a *administrator, r refusal) bool { return a.startAgent(r.member) }},
 	{`see the Events of pod`, (*administrator).repairStorage},
