@@ -24,10 +24,10 @@ func CheckSwitchToBIOS(m *model.Machine, change redfish.Change, claims model.Cla
 	return nil
 }
 
-// checkLegacyBesideTarget rejects Legacy where it is probably a client's default for one boot, because the switch would
-// outlast that boot. bmclib then repeats its request without the mode.
+// checkLegacyBesideTarget rejects Legacy where it is probably a client's default for setting or clearing an override, because
+// the switch would outlast that. bmclib then repeats its request without the mode.
 func checkLegacyBesideTarget(m *model.Machine, change redfish.Change, claims model.Claims, now time.Time) error {
-	if change.Target == nil || *change.Target == redfish.BootNone {
+	if change.Target == nil {
 		return nil
 	}
 	_, secure := m.Firmware()

@@ -63,7 +63,7 @@ func TestLegacyWithATargetDoesNotTurnSecureBootOff(t *testing.T) {
 		"Secure Boot is on":    {secureEFI, redfish.BootCd, nil, redfish.ErrBootMode},
 		"Secure Boot is off":   {insecureEFI, redfish.BootCd, nil, nil},
 		"Secure Boot is named": {secureEFI, redfish.BootCd, new(false), nil},
-		"no target":            {secureEFI, redfish.BootNone, nil, nil},
+		"the target None":      {secureEFI, redfish.BootNone, nil, redfish.ErrBootMode},
 	} {
 		d := newFakeVMWithDomain(t, tc.domain)
 		change := modeltest.BootOverride(redfish.BootOnce, tc.target)
