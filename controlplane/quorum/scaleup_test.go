@@ -94,3 +94,19 @@ func TestNewMemberThatMayVoteHoldsDrains(t *testing.T) {
 		require.False(t, g.PhasesAllow(g.Members[0]), name)
 	}
 }
+
+// prod-1 and prod-2 were down at the target cluster's last answer, so they may have no vote. Nor have the two that have left since.
+func TestMembersThatHaveLeftEtcdSinceTheLastCheckAreNoEvidenceOfLostQuorum(t *testing.T) {
+	g := observeEdited(withVerdict(""), scaledUpTo(5), func(o *quorum.Objects) {
+		o.Plane.Spec.Replicas = 3
+		o.VMIs, o.Launchers = o.VMIs[:1], o.Launchers[:1]
+		for _, i := range []int{1, 2} {
+			o.VMs[i].Annotations[markers.TargetHealth] = `{"v":2}`
+		}
+		for _, i := range []int{3, 4} {
+			o.VMs[i].Annotations[markers.TargetHealth] = `{"v":2,"instance":"stopped since"}`
+		}
+	})
+	require.Equal(t, v1alpha1.MemberLeaving, g.Members[4].Phase)
+	require.Equal(t, quorum.Unknown, g.State())
+}

@@ -85,9 +85,12 @@ func (g *Group) mayHaveKeptQuorum() bool {
 		if verdict.showsDown() && !mayHaveComeUpSince {
 			continue
 		}
-		voters++
-		if isSameGuest || mayHaveComeUpSince {
+		switch {
+		case isSameGuest || mayHaveComeUpSince:
+			voters++
 			running++
+		case m.IsCounted(): // one that has left etcd since that answer is not missed
+			voters++
 		}
 	}
 	return running >= record.Majority(voters)

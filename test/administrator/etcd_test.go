@@ -101,6 +101,7 @@ func (o *observer) detect(p *plane, seen revision) {
 // trackReport checks the report at once when it changes, because even a short one can send somebody to a restore.
 func (o *observer) trackReport(p *plane, vcp *snapshot) {
 	p.reportsLoss = o.since(p.reportsLoss, vcp.reportsLoss && !vcp.gone && !vcp.terminating)
+	p.reportedPhases = vcp.allPhases
 	if p.reportsLoss == o.now {
 		o.checkReportedLoss(p)
 	}
@@ -108,6 +109,10 @@ func (o *observer) trackReport(p *plane, vcp *snapshot) {
 
 func (o *observer) checkReportedLoss(p *plane) {
 	if p.quorate <= p.detected && !o.withdrawn {
-		o.report(ruleReport, "%s has a majority of its %d voters", p.name, len(p.voters()))
+		var voters []string
+		for _, m := range p.voters() {
+			voters = append(voters, m.name)
+		}
+		o.report(ruleReport, "%s has a majority of its voters %v, and reports %q", p.name, voters, p.reportedPhases)
 	}
 }

@@ -95,6 +95,7 @@ type plane struct {
 	detected  revision
 	// quorate is since when etcd has had quorum, and reportsLoss since when the vcp has said that it has none.
 	quorate, reportsLoss revision
+	reportedPhases       []string
 	// unverified is since when its vcp has had several members, and has neither named a target cluster nor accepted that.
 	unverified revision
 	// budgetUpset is when its PDB, or the set of pods that this counts, last changed in a way that only the controller can correct.

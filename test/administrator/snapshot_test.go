@@ -50,6 +50,8 @@ type snapshot struct {
 	blank []string
 	// reportsLoss is true for a vcp that reports both verified etcd and QuorumLost.
 	reportsLoss bool
+	// allPhases lists the phase of each of its members, for a failure's message.
+	allPhases []string
 	// These come from the spec of a vcp.
 	replicas                                                        int
 	deletesDisks, allowsDowntime, needsConnection, stabilizesSlowly bool
@@ -140,6 +142,7 @@ func (s *snapshot) describeVCP(o *manifest) {
 	s.stabilizesSlowly = field[string](o.Object, "spec.health.stabilization") == slowStabilization
 	s.phases = map[string]string{}
 	for _, m := range items(o.Object, "status.members") {
+		s.allPhases = append(s.allPhases, field[string](m, "name")+" "+field[string](m, "phase"))
 		if m["data"] == "Blank" {
 			s.blank = append(s.blank, field[string](m, "name"))
 		}
