@@ -161,7 +161,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
 		case taint != "":
 			all = append(all, name+" has the taint "+taint+" of another drain tool, which no maintenance will remove")
-		case c.Nodes.Draining(name):
+		case quorum.IsUnschedulable(c.Nodes[name]):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}
 	}

@@ -201,7 +201,7 @@ func (s hostState) describeReturn(awaited string) string {
 	if taint := quorum.DrainTaint(s.Nodes[name]); taint != "" {
 		return name + " still has the taint " + taint + ", and " + awaited + "; end the drain that has set the taint"
 	}
-	if s.Nodes.Draining(name) {
+	if quorum.IsUnschedulable(s.Nodes[name]) {
 		return name + " is still cordoned externally, and " + awaited + "; uncordon the node"
 	}
 	return name + " is back in service, but " + awaited

@@ -50,3 +50,13 @@ func TestMessagesAboutATaintedNodeNameTheTaintInsteadOfACordon(t *testing.T) {
 		require.NotContains(t, message, "cordon")
 	}
 }
+
+// Kubernetes removes the taint of a cordon a moment after the uncordon.
+func TestNodeThatWasJustUncordonedIsNotReportedAsCordonedByAnotherClient(t *testing.T) {
+	s := stateAt(v1alpha1.HostReturning)
+	s.Nodes["host-0"] = fixture.Node(0)
+	s.Nodes["host-0"].Spec.Taints = []corev1.Taint{{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}}
+	s.Groups[0].Members[0].Phase, s.Groups[0].Members[0].Node = v1alpha1.MemberPending, ""
+	require.Empty(t, s.Warnings(nil))
+	require.Contains(t, s.decide().reason, "back in service")
+}

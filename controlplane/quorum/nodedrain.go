@@ -37,7 +37,8 @@ func isDrainTaint(t corev1.Taint) bool {
 }
 
 // IsDraining reports whether the node, which may be nil, is cordoned or has a drain taint. That lasts through the work
-// on the empty node, until somebody puts it back in service.
+// on the empty node, until somebody puts it back in service. Kubernetes removes the taint of a cordon a moment after that, so
+// a message that blames a cordon must ask [IsUnschedulable].
 func IsDraining(node *corev1.Node) bool {
 	return node != nil && (node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, isDrainTaint))
 }

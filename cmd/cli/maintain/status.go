@@ -325,9 +325,10 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.Problem) Node {
 	n := Node{Name: name, Ready: cluster.Nodes.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
 	n.SafeToDrain = len(n.Blockers) == 0
-	if n.Cordoned = cluster.Nodes.Draining(name); n.Cordoned {
+	n.DrainTaint = quorum.DrainTaint(cluster.Nodes[name])
+	n.Cordoned = n.DrainTaint != "" || quorum.IsUnschedulable(cluster.Nodes[name])
+	if n.Cordoned {
 		n.CordonedBy = cluster.Nodes[name].Annotations[markers.CordonedBy]
-		n.DrainTaint = quorum.DrainTaint(cluster.Nodes[name])
 	}
 	for _, g := range cluster.Groups {
 		for _, m := range g.On(name) {
