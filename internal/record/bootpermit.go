@@ -85,7 +85,7 @@ func (s StoredPermit) Permit() BootPermit {
 	s.Once = s.Once || s.Enabled
 	for phase, flags := range phaseFlags {
 		if flags == s.storedPhase {
-			p.Phase = InstallationPhase(phase) //nolint:gosec // the array is short
+			p.Phase = InstallationPhase(phase)
 		}
 	}
 	return p
