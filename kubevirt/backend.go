@@ -132,6 +132,7 @@ func (b *Backend) assemble(clients *kubeapi.Clients) {
 	b.exposed.configured = b.Exposure
 	b.permissions, b.reconciler = kubeapi.NewPermissions(b.Logger, b.Metrics, now), newReconciler(b)
 	b.store.Now, b.store.OnChange = now, b.reconciler.onMachineChange
+	b.store.CountsNamesakes = b.Convention == Legacy
 	b.client = &apply.Client{
 		Clients: clients, Store: b.store, Permissions: b.permissions, Backoff: apply.NewBackoff(now, b.Logger),
 		Logger: b.Logger, Now: now, UpdateTimeout: b.UpdateTimeout, OnCapabilityLoss: b.reconciler.enqueueAll,
@@ -198,6 +199,9 @@ func (b *Backend) Machine(principal auth.Principal, id redfish.SystemID) (redfis
 
 func (b *Backend) findSystem(principal auth.Principal, id redfish.SystemID) (*system, error) {
 	f := b.store.Find(principal, string(id), b.Convention)
+	if len(f.Contested) == 1 {
+		return nil, plan.Conflict("This name has belonged to another VM, which is gone. If you mean the VM that has it now, use the ID " + f.Contested[0] + ".")
+	}
 	if f.Contested != nil {
 		return nil, plan.Conflict("Several VMs have this name. Use the ID of the one that you mean: " + strings.Join(f.Contested, " or ") + ".")
 	}

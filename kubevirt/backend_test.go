@@ -105,9 +105,12 @@ func TestCreatingAVMNeverMovesABareID(t *testing.T) {
 			both := modeltest.Principal("red", "cp1")
 
 			_, err := b.Machine(both, "node-0")
-			require.ErrorIs(t, err, redfish.ErrConflict)
-			require.ErrorContains(t, err, "red.node-0")
-			require.ErrorContains(t, err, "cp1.node-0")
+			if convention == Legacy {
+				require.ErrorIs(t, err, redfish.ErrConflict)
+				require.ErrorContains(t, err, "cp1.node-0 or red.node-0")
+			} else {
+				require.ErrorIs(t, err, redfish.ErrNotFound)
+			}
 			listing, err := b.Machines(both)
 			require.NoError(t, err)
 			require.Equal(t, []redfish.SystemID{"cp1.node-0", "red.node-0"}, listing.IDs)

@@ -55,7 +55,7 @@ func (b *Backend) isSyncedFor(principal auth.Principal) bool {
 const ambiguityInterval = 2 * time.Second
 
 // reportAmbiguousNames logs and counts the VM names that are exposed in several namespaces, until ctx ends. As a legacy
-// ID, such a name may stop working when one of them is created, and moves to another VM when one is deleted.
+// ID, such a name may stop working when one of them is created or deleted.
 func (b *Backend) reportAmbiguousNames(ctx context.Context) {
 	if b.Convention != Legacy {
 		return

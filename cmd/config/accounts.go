@@ -61,7 +61,7 @@ func (c *Config) Hints() Problems {
 		slices.Sort(seen)
 		if seen = slices.Compact(seen); len(seen) > 1 {
 			hints.add(fmt.Sprintf("authentication.users[%d]", i), "%s sees %d namespaces with legacy IDs: if a VM name is in several, "+
-				"its ID can stop working when a VM is created, and move to another VM when one is deleted; set system_id_convention: enhanced", user.Username, len(seen))
+				"its ID can stop working when one of these VMs is created or deleted; set system_id_convention: enhanced", user.Username, len(seen))
 		}
 	}
 	hints.finish(nil)

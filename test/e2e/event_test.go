@@ -138,7 +138,7 @@ func TestStreamsReportSystemsThatEnterOrLeaveTheCollection(t *testing.T) {
 	for _, before := range awaitEvent(t, admin, "ResourceChanged", "cp1.node-2") { // other VMs may still be settling
 		require.NotContains(t, before.Origin, "cp1.node-2", "the administrator has seen the VM all along")
 	}
-	require.Equal(t, "other", p.Get(t, Admin, "/redfish/v1/Systems/node-2")["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["ControlPlane"])
+	require.Equal(t, "other", p.Get(t, Admin, "/redfish/v1/Systems/cp1.node-2")["Oem"].(map[string]any)["KubeVirt"].(map[string]any)["ControlPlane"])
 	require.NoError(t, vms.Delete(t.Context(), "node-2", metav1.DeleteOptions{}))
 	awaitEvent(t, admin, "ResourceRemoved", "cp1.node-2")
 	require.NoError(t, vms.Delete(t.Context(), "node-1", metav1.DeleteOptions{}))

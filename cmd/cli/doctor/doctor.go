@@ -66,6 +66,7 @@ func (in *installation) checks() []check {
 		{"crds", in.checkCRDs, in.controllerErr},
 		{"configuration", in.checkConfiguration, in.serverErr},
 		{"chassis", in.checkChassis, in.configErr},
+		{"system-ids", in.checkBareNames, in.configErr},
 		{"mac-address", in.checkMACs, in.configErr},
 		{"server-rbac", in.checkServerRBAC, in.configErr},
 		{"controller-rbac", in.checkControllerRBAC, in.controllerErr},

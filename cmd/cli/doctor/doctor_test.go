@@ -127,7 +127,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 		t.Run(name, func(t *testing.T) { require.Empty(t, problems(newCluster(changes).run(t))) })
 	}
 	require.Equal(t, []preflight.Check{
-		"server", "controller", "version", "crds", "configuration", "chassis", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"server", "controller", "version", "crds", "configuration", "chassis", "system-ids", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
 		"policies", "kubevirt", "cdi", "storage", "exposure", "bmc-url", "certificate", "guard", "unverified-https",
 	}, checksOf(newCluster().runAll(t)))
 }
@@ -407,15 +407,15 @@ func TestUnreachableGuardFails(t *testing.T) {
 // needs lists the checks that cannot pass without reading a kind.
 var needs = map[string][]preflight.Check{
 	"Deployment": {
-		"server", "controller", "version", "crds", "configuration", "chassis", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
+		"server", "controller", "version", "crds", "configuration", "chassis", "system-ids", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
 		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "ca-bundles", "iso-verification", "unverified-https",
 	},
-	"Secret":                  {"configuration", "chassis", "mac-address", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "iso-verification", "unverified-https"},
+	"Secret":                  {"configuration", "chassis", "system-ids", "mac-address", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "iso-verification", "unverified-https"},
 	"SubjectAccessReview":     {"server-rbac", "controller-rbac", "server-scope", "controller-scope"},
 	"RoleBinding":             {"server-scope", "controller-scope"},
 	policyKind:                {"policies"},
 	"VirtualizedControlPlane": {"server-rbac", "server-scope", "controller-scope", "storage", "connections", "reset-protection"},
-	"VirtualMachine":          {"chassis", "mac-address"},
+	"VirtualMachine":          {"chassis", "system-ids", "mac-address"},
 	"Route":                   {"exposure", "bmc-url", "certificate"},
 	"KubeVirt":                {"kubevirt"},
 	"CDI":                     {"cdi"},

@@ -16,6 +16,8 @@ type Machine struct {
 	Revision uint64
 	// Chassis holds the ascending indexes of the chassis that expose the VM.
 	Chassis []int
+	// OlderNamesakes counts the older VMs of the same name in configured chassis. It is 0 unless system IDs are bare names.
+	OlderNamesakes int
 
 	// The parsed annotations, each nil if absent. While the VM has legacy markers, they reflect those.
 	PendingStart *record.PendingStart

@@ -51,6 +51,7 @@ type Annotations struct {
 	MediaUSB           string      `json:"kubevirt-redfish.io/media-usb"`
 	Credentials        string      `json:"kubevirt-redfish.io/bmc-credentials"`
 	LoginOwner         string      `json:"kubevirt-redfish.io/bmc-credentials-owner"`
+	Namesakes          string      `json:"kubevirt-redfish.io/namesakes"`
 	Indicator          string      `json:"kubevirt-redfish.io/indicator-led"`
 }
 
@@ -364,6 +365,8 @@ func (a *Annotations) Value(name string) string {
 		return string(a.StoppedRunStrategy)
 	case record.LoginOwnerAnnotation:
 		return a.LoginOwner
+	case record.NamesakesAnnotation:
+		return a.Namesakes
 	case markers.Indicator:
 		return a.Indicator
 	case markers.MediaCd:

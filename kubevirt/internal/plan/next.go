@@ -27,6 +27,7 @@ const (
 	StaleStrategyRule Rule = "stale run strategy"
 	EFIStoreRule      Rule = "EFI store"
 	LoginOwnerRule    Rule = "owner of the login"
+	NamesakeRule      Rule = "older VM of the same name"
 )
 
 type rule struct {
@@ -49,6 +50,7 @@ var rules = []rule{
 	{StaleStrategyRule, staleStrategyStep},
 	{EFIStoreRule, efiStoreStep},
 	{LoginOwnerRule, loginOwnerStep},
+	{NamesakeRule, namesakeStep},
 }
 
 // HasWork reports whether any rule may apply to the VM. It is cheap, and false for most VMs.
@@ -58,7 +60,8 @@ func HasWork(m *model.Machine) bool {
 	hasInstaller := a.InstallerBoot != "" || m.Installation().Target != model.NoInstaller
 	hasDeviceState := m.HasBootOrMedia() || m.StatePVC != nil
 	hasOwnState := hasPowerRecord || hasInstaller || hasDeviceState
-	return hasOwnState || needsLoginOwner(m) || !m.LegacySince.IsZero()
+	lacksRecord := needsLoginOwner(m) || hasUnrecordedNamesake(m)
+	return hasOwnState || lacksRecord || !m.LegacySince.IsZero()
 }
 
 // Input is what the rules depend on besides the machine.

@@ -143,13 +143,18 @@ func (s *Store) Expose(exposure *auth.Exposure) {
 	s.unannounced++
 	for k, old := range s.machines {
 		next := *old
-		next.Chassis = nil
+		next.Chassis, next.OlderNamesakes = nil, 0
 		s.assignChassis(&next, nil)
 		isNewlyExposed := len(old.Chassis) == 0 && len(next.Chassis) > 0 // some background work is only for exposed VMs
 		if next.ApplyLegacyState(old, s.Now); isNewlyExposed || !next.LegacySince.IsZero() {
 			s.OnChange(k, &next)
 		}
 		s.machines[k] = &next
+	}
+	if s.CountsNamesakes {
+		for name := range s.ambiguousNames() {
+			s.countNamesakes(name, nil)
+		}
 	}
 }
 

@@ -20,7 +20,8 @@ type Snapshot struct {
 	SystemID redfish.SystemID
 	// Synced is false while the VMI may be missing from the cache.
 	Synced bool
-	// Contested has the enhanced IDs of two VMs, if the ID is a bare name that could mean either. Machine is then nil.
+	// Contested is set if the ID is a bare name that could mean either of two VMs. It has the enhanced IDs of those that still
+	// exist. Machine is then nil.
 	Contested []string
 }
 
@@ -38,8 +39,8 @@ func (s *Store) Find(principal auth.Principal, id string, convention Convention)
 	if f.Machine == nil {
 		return f
 	}
-	if older := s.olderNamesake(principal, id, f.Machine); older != nil {
-		f.Machine, f.Contested = nil, []string{older.EnhancedID(), f.EnhancedID()}
+	if f.Contested = s.contenders(principal, id, f.Machine); f.Contested != nil {
+		f.Machine = nil
 		return f
 	}
 	f.Synced, f.StaleSince = s.synced[f.Namespace], s.staleSince(f.Namespace)
@@ -121,7 +122,8 @@ func (s *Store) GrantedChassis(principal auth.Principal) []*auth.Chassis {
 }
 
 // Candidates returns the exposed VMs that an ID may refer to. It includes the VM of an enhanced ID even if that does
-// not exist, so that response times do not reveal whether it does.
+// not exist, so that response times do not reveal whether it does. If the meaning of a bare name depends on which other
+// namespaces the caller sees, it includes the absent VMs of that name too.
 func (s *Store) Candidates(id string) []auth.MachineRef {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -133,10 +135,18 @@ func (s *Store) Candidates(id string) []auth.MachineRef {
 			refs[0] = m.Ref()
 		}
 	}
+	var absent []auth.MachineRef
+	dependsOnNamespaces := false // see spansNamespaces
 	for _, namespace := range exposed {
 		if m := s.machines[model.Key{Namespace: namespace, Name: id}]; m != nil && len(m.Chassis) > 0 {
 			refs = append(refs, m.Ref())
+			dependsOnNamespaces = dependsOnNamespaces || !s.CountsNamesakes || m.HasLostNamesake()
+		} else {
+			absent = append(absent, auth.MachineRef{Namespace: namespace, Name: id})
 		}
+	}
+	if dependsOnNamespaces {
+		return append(refs, absent...)
 	}
 	return refs
 }

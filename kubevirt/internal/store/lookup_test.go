@@ -28,8 +28,7 @@ func TestIDsResolveInBothConventions(t *testing.T) {
 	}{
 		"enhanced":                               {query{Enhanced, all, "cp1.a"}, "cp1", "a", "cp1.a"},
 		"enhanced, dots in the name":             {query{Enhanced, all, "cp1.with.dots"}, "cp1", "with.dots", "cp1.with.dots"},
-		"enhanced, bare name is an alias":        {query{Enhanced, all, "b"}, "cp2", "b", "cp2.b"},
-		"enhanced, ambiguous bare name":          {query{Enhanced, all, "a"}, "cp1", "a", "cp1.a"},
+		"enhanced, bare name is an alias":        {query{Enhanced, []auth.ChassisName{"two"}, "b"}, "cp2", "b", "cp2.b"},
 		"enhanced, bare name, first is hidden":   {query{Enhanced, []auth.ChassisName{"two"}, "a"}, "cp2", "a", "cp2.a"},
 		"enhanced, ID wins over a dotted name":   {query{Enhanced, all, "cp2.b"}, "cp2", "b", "cp2.b"},
 		"enhanced, name looks like an ID":        {query{Enhanced, all, "cp1.cp2.b"}, "cp1", "cp2.b", "cp1.cp2.b"},

@@ -30,6 +30,8 @@ type Store struct {
 	unannounced uint64
 	// stale holds the namespaces whose VM or VMI watch is down: since when, by resource.
 	stale map[string]map[string]time.Time
+	// CountsNamesakes must be set before the first VM is stored, if the convention is [Legacy].
+	CountsNamesakes bool
 	// OnChange is called under the lock for each changed machine. It must not block or call the store.
 	OnChange func(k model.Key, m *model.Machine)
 	Now      func() time.Time
@@ -80,6 +82,7 @@ func (s *Store) update(k model.Key, change func(*model.Machine)) {
 	next.TrackStart(old, s.Now)
 	next.TrackWarmUp(s.Now)
 	s.updateQuorum(&next, old)
+	s.updateNamesakes(&next, old)
 	s.wakeWaiters(k)
 	s.OnChange(k, &next)
 	s.publishTransition(Transition{Before: old, After: &next})

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -33,11 +34,11 @@ func (s *Store) byID(principal auth.Principal, id string, convention Convention)
 // planes exist, or a tenant's VM named "red.db" would answer for the VM db of the namespace red while that is absent.
 func (s *Store) isBareName(principal auth.Principal, id string, convention Convention) bool {
 	namespace, name, hasDot := bmc.SplitSystemID(id)
+	if convention != Legacy {
+		return !hasDot && !s.spansNamespaces(principal)
+	}
 	if !hasDot {
 		return true
-	}
-	if convention != Legacy {
-		return false
 	}
 	hasChassis := slices.ContainsFunc(s.exposure.Chassis(), func(c auth.Chassis) bool { return c.Namespace == namespace && !c.Declared() })
 	// Members of control planes need no chassis, so they can appear in any namespace. Their names have no dots.
@@ -68,29 +69,40 @@ func (s *Store) byName(principal auth.Principal, name string) *model.Machine {
 	return nil
 }
 
-// olderNamesake returns the VM from which found would take the ID, or nil. That is a VM of the same name, in a later chassis of
-// the principal, that has existed before. Clients that use the bare name may mean either one, so it then means neither.
-func (s *Store) olderNamesake(principal auth.Principal, id string, found *model.Machine) *model.Machine {
+// spansNamespaces reports whether the principal can see configured chassis in several namespaces, whichever VMs those have.
+func (s *Store) spansNamespaces(principal auth.Principal) bool {
+	var first string
+	for i := range s.relevantChassis(principal, auth.AllChassis) {
+		if c := &s.exposure.Chassis()[i]; !c.Declared() {
+			if first = cmp.Or(first, c.Namespace); first != c.Namespace {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// contenders returns nil if the ID means the machine that was found for it. Otherwise it is a bare name with which clients may
+// mean an older VM, and the result has the enhanced IDs to use instead. That VM is in a later chassis of the principal, or is gone.
+func (s *Store) contenders(principal auth.Principal, id string, found *model.Machine) []string {
 	if id != found.Name {
 		return nil
 	}
 	for i := range s.exposure.Chassis() {
 		if m := s.inChassis(principal, i, id); m != nil && m.VM.Created.Before(found.VM.Created) {
-			return m
+			return []string{m.EnhancedID(), found.EnhancedID()}
 		}
+	}
+	if found.HasLostNamesake() && s.spansNamespaces(principal) {
+		return []string{found.EnhancedID()}
 	}
 	return nil
 }
 
-// inChassis returns the named machine of a chassis if it is visible. Declared VMs are not found by name, or a tenant
-// could take over the name of another tenant's VM.
+// inChassis returns the named machine of a configured chassis if it is visible.
 func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.Machine {
-	chassis := &s.exposure.Chassis()[i]
-	k := model.Key{Namespace: chassis.Namespace, Name: name}
-	if _, member := s.members[i].set[k]; !member || chassis.Declared() {
-		return nil
-	}
-	if m := s.machines[k]; principal.Grants.Has(chassis.Name) || principal.Grants.HasMachine(m.Ref()) {
+	m := s.configuredMember(i, name)
+	if m != nil && (principal.Grants.Has(s.exposure.Chassis()[i].Name) || principal.Grants.HasMachine(m.Ref())) {
 		return m
 	}
 	return nil
@@ -99,7 +111,7 @@ func (s *Store) inChassis(principal auth.Principal, i int, name string) *model.M
 // canonicalID requires the lock.
 func (s *Store) canonicalID(principal auth.Principal, k model.Key, convention Convention) redfish.SystemID {
 	if convention == Legacy {
-		if m := s.byID(principal, k.Name, convention); m != nil && m.Key == k && s.olderNamesake(principal, k.Name, m) == nil {
+		if m := s.byID(principal, k.Name, convention); m != nil && m.Key == k && s.contenders(principal, k.Name, m) == nil {
 			return redfish.SystemID(k.Name)
 		}
 	}
@@ -135,6 +147,10 @@ func (s *Store) Resolve(principal auth.Principal, chassis auth.ChassisName, name
 func (s *Store) AmbiguousNames() map[string][]string {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
+	return s.ambiguousNames()
+}
+
+func (s *Store) ambiguousNames() map[string][]string {
 	names := map[string][]string{}
 	for i, c := range s.exposure.Chassis() {
 		for k := range s.members[i].set {

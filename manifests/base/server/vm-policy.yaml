@@ -46,7 +46,7 @@ spec:
           'annotations': [
             'kubevirt-redfish.io/boot', 'kubevirt-redfish.io/boot-action', 'kubevirt-redfish.io/efi-store', 'kubevirt-redfish.io/hold-off',
             'kubevirt-redfish.io/indicator-led', 'kubevirt-redfish.io/installer-boot', 'kubevirt-redfish.io/media-cd',
-            'kubevirt-redfish.io/media-usb', 'kubevirt-redfish.io/power-on', 'kubevirt-redfish.io/reset-claim',
+            'kubevirt-redfish.io/media-usb', 'kubevirt-redfish.io/namesakes', 'kubevirt-redfish.io/power-on', 'kubevirt-redfish.io/reset-claim',
             'kubevirt-redfish.io/stopped-run-strategy', 'kubevirt-redfish.io/bmc-credentials-owner', 'harvesterhci.io/vmRunStrategy',
             'redfish.boot.source.override.enabled', 'redfish.boot.source.override.target', 'redfish.boot.source.override.mode',
             'redfish.boot.once.original-config', 'redfish.boot.once.vmi-uid', 'redfish.boot.once.original-reboot-policy',
