@@ -75,7 +75,7 @@ func (r *bootActions) store(ctx context.Context, m *model.Machine, request *boot
 	action.Reset = request.Reset
 	action.OverwriteData = request.OverwriteData
 	action.Accepted = request.Accepted
-	action.Blank = r.isBlank(ctx, m)
+	action.Blank = r.isBlank(ctx, m, request)
 	if err := r.dryRunApply(ctx, m, action); err != nil || request.DryRun {
 		return action, r.ClassifyError(plan.Call{}, err)
 	}
@@ -107,23 +107,26 @@ func (r *bootActions) check(ctx context.Context, m *model.Machine, request *boot
 	return r.Media.CheckStaged(ctx, m, &request.BootRequest)
 }
 
-// CheckData refuses to boot a member that may contain data without the client's consent.
+// CheckData refuses to boot a VM that may contain data without the client's consent.
 func (r *bootActions) CheckData(ctx context.Context, m *model.Machine, consent bool) error {
-	if consent || m.ControlPlane() == "" {
+	if consent {
 		return nil
 	}
 	reason, err := r.DataReason(ctx, m)
 	if err != nil || !reason.MayHoldData() {
 		return err
 	}
-	const problem = "The VM is a control-plane member whose disks may contain data, which the ISO may overwrite: "
+	const problem = "The VM's disks may contain data, which the ISO may overwrite: "
 	return redfish.Refuse(redfish.ErrConflict, remedy.OverwriteData.For(problem+reason.String()+"."))
 }
 
-// isBlank is false for a member that the controller manages, which keeps its own record.
-func (r *bootActions) isBlank(ctx context.Context, m *model.Machine) bool {
+// isBlank is for a request that has passed CheckData. It is false for a member that the controller manages, which keeps its own record.
+func (r *bootActions) isBlank(ctx context.Context, m *model.Machine, request *bootActionRequest) bool {
 	if m.IsManagedMember() {
 		return false
+	}
+	if !request.OverwriteData {
+		return true
 	}
 	reason, err := r.DataReason(ctx, m)
 	return err == nil && !reason.MayHoldData()

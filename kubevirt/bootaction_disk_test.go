@@ -2,13 +2,17 @@ package kubevirt
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/kubeapi"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/model"
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/sim"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/oem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
 func TestBootImageIsUndoneIfTheVMGetsAnotherDiskWhileItsGuestShutsDown(t *testing.T) {
@@ -34,4 +38,22 @@ func TestEnablingAnISOBehindUsedDisksNeedsConsent(t *testing.T) {
 	change.Accepted = risk.Accepted{risk.DataOverwritten}
 	f.configure(t, change)
 	require.Empty(t, f.node0(t).Describe().Boot.Disabled)
+}
+
+func TestUsedPlainVMIsOverwrittenOnlyWithConsent(t *testing.T) {
+	t.Parallel()
+	f := startBootFixture(t, sim.Options{})
+	image := redfish.Medium{Image: f.images.URL + "/a.iso"}
+	for _, options := range []oem.BootImageOptions{{}, {DryRun: true}} {
+		_, _, err := f.node0(t).BootImage(t.Context(), image, redfish.ResetOn, options)
+		require.ErrorIs(t, err, redfish.ErrConflict)
+		require.ErrorContains(t, err, "may contain data")
+	}
+
+	f.createObject(t, kubeapi.VMPath("cp1"), blankVM)
+	blank := f.waitFor(t, "new", isStopped)
+	poll.Until(t, func() bool { return f.store.IsPVCBound(blank.Sibling("new-root")) }, poll.Timeout, 5*time.Millisecond)
+	task, _, err := f.systemNamed(t, "new").BootImage(t.Context(), image, redfish.ResetOn, oem.BootImageOptions{})
+	require.NoError(t, err)
+	f.requireOutcome(t, task, redfish.TaskCompleted, "")
 }

@@ -70,7 +70,7 @@ func TestDryRunOfARunningVMListsTheStorageClassesOnce(t *testing.T) {
 	})
 	f.powerOn(t)
 	ctx := context.WithValue(t.Context(), marker{}, true)
-	_, _, err := f.node0(t).BootImage(ctx, redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{DryRun: true})
+	_, _, err := f.node0(t).BootImage(ctx, redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{OverwriteData: true, DryRun: true})
 	require.NoError(t, err)
 	require.EqualValues(t, 1, lists.Load())
 }
@@ -165,7 +165,7 @@ func TestLoginIsNotPassedOnInARedirect(t *testing.T) {
 			b, _ := startClusterWith(t, tc.cluster).startReplicaWith(t, importerMedia())
 			medium := redfish.Medium{Image: repository.URL + "/private.iso", UserName: "me", Password: "s3cret", Verify: new(false)}
 			b.requireOutcome(t, b.insertUnverified(t, redfish.MediaUSB, medium), redfish.TaskCompleted, "")
-			task, _, err := b.systemNamed(t, "node-2").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{})
+			task, _, err := b.systemNamed(t, "node-2").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{OverwriteData: true})
 			require.NoError(t, err)
 			b.requireOutcome(t, task, redfish.TaskCompleted, "")
 			require.Zero(t, leaks.Load())

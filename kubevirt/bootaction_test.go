@@ -107,7 +107,7 @@ func TestRefusedBootImageWritesNothing(t *testing.T) {
 	f.reset(t, redfish.ResetPause)
 	requireRefusal("/b.iso", redfish.ResetGracefulRestart, redfish.ErrConflict, "paused")
 
-	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{DryRun: true})
+	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + "/b.iso"}, redfish.ResetForceRestart, oem.BootImageOptions{OverwriteData: true, DryRun: true})
 	require.NoError(t, err)
 	require.Empty(t, task)
 	f.SetMedia(MediaOptions{})
@@ -222,7 +222,7 @@ func TestBootImageWorksWithALoginAndTheBuiltInImporter(t *testing.T) {
 	images.serveWithAuth("/private.iso")
 	b, _ := startClusterWith(t, oldCDIOptions()).startReplicaWith(t, importerMedia())
 	medium := redfish.Medium{Image: images.URL + "/private.iso", UserName: "me", Password: "s3cret", Verify: new(false)}
-	task, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{})
+	task, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetOn, oem.BootImageOptions{OverwriteData: true})
 	require.NoError(t, err)
 	b.requireOutcome(t, task, redfish.TaskCompleted, "")
 	b.resetVM(t, "node-1", redfish.ResetForceOff)
@@ -235,7 +235,7 @@ func TestUploadIsSharedOnlyByItsIDAndDeletedIfAbandoned(t *testing.T) {
 	var clock offsetClock
 	b, _ := startCluster(t).startReplicaWith(t, MediaOptions{AccessMode: "ReadWriteMany", Share: true}, clock.install)
 	volumeFor := func(name, id string) string {
-		options := oem.BootImageOptions{UploadSize: 4096, UploadID: id}
+		options := oem.BootImageOptions{OverwriteData: true, UploadSize: 4096, UploadID: id}
 		task, _, err := b.systemNamed(t, name).BootImage(t.Context(), redfish.Medium{Image: "upload:a.iso"}, redfish.ResetForceRestart, options)
 		require.NoError(t, err)
 		return b.waitForTask(t, task, func(task *redfish.Task) bool { return task.UploadVolume != "" }).UploadVolume

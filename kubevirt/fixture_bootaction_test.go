@@ -25,13 +25,15 @@ type bootFixture struct {
 	cluster *testCluster
 	images  *imageServer
 	clock   offsetClock
+	// stop ends the replica.
+	stop func()
 }
 
 func startBootFixture(t *testing.T, opts sim.Options, change ...func(*Options)) *bootFixture {
 	t.Helper()
 	opts.Delays = noDelays()
 	f := &bootFixture{images: startImageServer(t), cluster: startClusterWith(t, opts)}
-	f.Backend, _ = f.cluster.startReplicaWith(t, loopbackMedia, append(change, f.clock.install)...)
+	f.Backend, f.stop = f.cluster.startReplicaWith(t, loopbackMedia, append(change, f.clock.install)...)
 	f.patchVM(t, `{"spec":{"template":{"metadata":{"annotations":null}}}}`) // no shutdown delay
 	f.reset(t, redfish.ResetForceOff)
 	f.waitForNode0(t, isStopped)
@@ -65,7 +67,7 @@ func (f *bootFixture) preventScheduling(t *testing.T) {
 
 func (f *bootFixture) tryBoot(t *testing.T, path string, resetType redfish.ResetType) (redfish.TaskID, error) {
 	t.Helper()
-	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + path}, resetType, oem.BootImageOptions{})
+	task, _, err := f.node0(t).BootImage(t.Context(), redfish.Medium{Image: f.images.URL + path}, resetType, oem.BootImageOptions{OverwriteData: true})
 	return task, err
 }
 

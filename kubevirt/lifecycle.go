@@ -172,7 +172,9 @@ func (b *Backend) bootImage(ctx context.Context, m *model.Machine, in plan.Input
 	if err != nil {
 		return err
 	}
-	if err := b.bootActions.CheckData(ctx, m, action.OverwriteData); err != nil {
+	// 0.7.0 and earlier have accepted a request for a used plain VM without OverwriteData.
+	wasAcceptedAsUsed := m.ControlPlane() == "" && !action.Blank
+	if err := b.bootActions.CheckData(ctx, m, action.OverwriteData || wasAcceptedAsUsed); err != nil {
 		return err
 	}
 	turn := resetTurn{backend: b}

@@ -55,7 +55,6 @@ func TestMemberIsBlankOnlyOnTheReportedClaims(t *testing.T) {
 		require.NoError(t, err)
 		return reason.MayHoldData()
 	}
-	require.NoError(t, b.bootActions.CheckData(t.Context(), b.node0(t).Machine, false), "it is no member")
 	require.True(t, mayHoldData(b.systemNamed(t, "prod-0").Machine), "there is no report")
 	require.ErrorContains(t, b.bootActions.CheckData(t.Context(), b.systemNamed(t, "prod-0").Machine, false), "the controller has no record")
 

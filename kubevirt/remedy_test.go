@@ -29,7 +29,7 @@ func (b *Backend) requireRemedy(t *testing.T, id redfish.TaskID, want remedy.ID)
 func TestLongHostNameDoesNotCutOffTheRemedyOfBootImage(t *testing.T) {
 	t.Parallel()
 	f := startBootFixture(t, sim.Options{}, withCDIProxyCA("user-ca-bundle"))
-	task, _, err := f.node0(t).BootImage(t.Context(), untrustedImageWithLongHost(t), redfish.ResetOn, oem.BootImageOptions{})
+	task, _, err := f.node0(t).BootImage(t.Context(), untrustedImageWithLongHost(t), redfish.ResetOn, oem.BootImageOptions{OverwriteData: true})
 	require.NoError(t, err)
 	f.requireRemedy(t, task, remedy.TrustImageCA)
 }

@@ -68,12 +68,12 @@ func (a *volumeRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
 type imageRequest func(ctx context.Context, s *system, image string) (warnings string, err error)
 
 func dryRunBoot(ctx context.Context, s *system, image string) (string, error) {
-	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image}, redfish.ResetOn, oem.BootImageOptions{DryRun: true})
+	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image}, redfish.ResetOn, oem.BootImageOptions{OverwriteData: true, DryRun: true})
 	return fmt.Sprint(warnings), err
 }
 
 func bootWithLogin(ctx context.Context, s *system, image string) (string, error) {
-	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image, UserName: "me", Password: "s3cret"}, redfish.ResetOn, oem.BootImageOptions{})
+	_, warnings, err := s.BootImage(ctx, redfish.Medium{Image: image, UserName: "me", Password: "s3cret"}, redfish.ResetOn, oem.BootImageOptions{OverwriteData: true})
 	return fmt.Sprint(warnings), err
 }
 

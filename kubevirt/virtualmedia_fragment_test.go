@@ -73,7 +73,7 @@ func TestBootImageLeavesTheGuestAloneIfTheImporterGetsAFragment(t *testing.T) {
 			before := b.waitFor(t, "node-1", isSettledOn)
 
 			medium := redfish.Medium{Image: images.URL + "/cut.iso", Verify: new(false)}
-			_, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetForceRestart, oem.BootImageOptions{})
+			_, _, err := b.systemNamed(t, "node-1").BootImage(t.Context(), medium, redfish.ResetForceRestart, oem.BootImageOptions{OverwriteData: true})
 			require.NoError(t, err)
 			m := b.waitFor(t, "node-1", func(m *model.Machine) bool {
 				return m.BootAction().Is(model.ActionFailed) || m.Medium(redfish.MediaCd).Is(model.MediaReady)

@@ -12,7 +12,7 @@ const BootImage = "KubeVirt.BootImage"
 
 // BootImageOptions are the parameters that the action has besides an image and a reset type.
 type BootImageOptions struct {
-	// OverwriteData is the consent to boot a control-plane member whose disks may contain data.
+	// OverwriteData is the consent to boot a VM whose disks may contain data.
 	OverwriteData bool
 	// Accepted also applies to the restart that follows the import.
 	Accepted risk.Accepted

@@ -79,7 +79,7 @@ func (s bootImageScenario) run(t *testing.T, at int) (first, last int) {
 		image = serveVanishingImage(t)
 	}
 	release := c.block() // until the client has the response, so that it never repeats a completed action
-	accepted := p.Do(http.MethodPost, system+"/Actions/Oem/KubeVirt.BootImage", map[string]any{"Image": image, "ResetType": s.resetType})
+	accepted := p.Do(http.MethodPost, system+"/Actions/Oem/KubeVirt.BootImage", map[string]any{"Image": image, "ResetType": s.resetType, "OverwriteData": true})
 	release()
 	require.Equal(t, http.StatusAccepted, accepted.Status, accepted.Text)
 	var result Response

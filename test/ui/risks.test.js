@@ -63,7 +63,7 @@ const running = (name) => eventually(async () => assert.equal((await read(name))
 
 /** @param {string} name @param {string} Image */
 async function bootInstaller(name, Image) {
-  await server.redfish('POST', `${uri(name)}/Actions/Oem/KubeVirt.BootImage`, { Image });
+  await server.redfish('POST', `${uri(name)}/Actions/Oem/KubeVirt.BootImage`, { Image, OverwriteData: true });
   await running(name);
 }
 
@@ -127,7 +127,7 @@ const table = {
     vms: one({ running: true }),
     async prepare(name, image) {
       await running(name);
-      const request = { Image: image.replace('agent.iso', 'slow.iso'), ResetType: 'ForceRestart' };
+      const request = { Image: image.replace('agent.iso', 'slow.iso'), ResetType: 'ForceRestart', OverwriteData: true };
       await server.redfish('POST', `${uri(name)}/Actions/Oem/KubeVirt.BootImage`, request);
     },
   },
