@@ -120,7 +120,7 @@ func TestInterruptedInstallationBootsItsImageAgain(t *testing.T) {
 		} {
 			t.Run(name+", "+cause, func(t *testing.T) {
 				t.Parallel()
-				f, installer := startInstallation(t, release, withoutConsoleLog)
+				f, installer := startInstallation(t, release)
 				interrupt(f.Backend, t)
 				f.waitForNextGuest(t, installer.VMI.UID)
 				f.waitForBoots(t, "cd cd")
@@ -151,7 +151,11 @@ func TestGuestThatFallsThroughToASpentImageIsRestarted(t *testing.T) {
 	for name, release := range kubeVirtReleases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f, _ := startInstallation(t, release)
+			patch := `{}`
+			if release == "1.9" { // with UEFI, the guest would lose the hotplugged disc
+				patch = toBIOS
+			}
+			f, _ := startInstallation(t, release, patch)
 			f.setDiskContent(t, "os")
 			f.evict(t)
 			installed := f.waitForNode0(t, hasCDLeftBootOrder)

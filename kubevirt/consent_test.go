@@ -129,8 +129,6 @@ func TestInsertionNeedsConsentForAnOverrideThatIsSetDuringItsProbe(t *testing.T)
 	requireUnaccepted(t, err, risk.DataOverwritten)
 	require.False(t, f.node0(t).Medium(redfish.MediaCd).IsInserted())
 
-	_, err = f.node0(t).InsertMedia(t.Context(), redfish.MediaUSB, medium)
-	require.NoError(t, err, "the firmware boots no USB stick")
 	medium.Accepted = acceptOverwrite
 	_, err = f.node0(t).InsertMedia(t.Context(), redfish.MediaCd, medium)
 	require.NoError(t, err)

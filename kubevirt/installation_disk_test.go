@@ -39,7 +39,9 @@ func TestFallingBackOnTheDiskIsRecordedWithAndWithoutRebootPolicy(t *testing.T) 
 				f.requireOutcome(t, f.boot(t, "/data.iso", redfish.ResetForceRestart), redfish.TaskCompleted, "")
 				m := f.waitForNode0(t, func(m *model.Machine) bool { return hasPassedOverImage(m) && hasBootedDisk(m) })
 				require.NotEqual(t, record.MemberInstalling, m.MemberPhase())
-				require.Equal(t, release != "" || firmware == "UEFI", m.ShouldFollowLog(), "only a reboot, or OVMF's search, is left to see")
+				awaitsReboot := release != "" // nothing else is left to see, once UEFI has lost the hotplugged disc
+				m = f.waitForNode0(t, func(m *model.Machine) bool { return m.ShouldFollowLog() == awaitsReboot })
+				require.True(t, hasPassedOverImage(m))
 			})
 		}
 	}

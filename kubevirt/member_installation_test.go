@@ -43,6 +43,12 @@ func TestRestartedMemberKeepsInstallingUntilItIsHealthy(t *testing.T) {
 
 				b.resetVM(t, "prod-0", redfish.ResetForceRestart)
 				b.waitFor(t, "prod-0", func(m *model.Machine) bool { return hasRun(m) && m.VMI.UID != first.VMI.UID })
+				if release == "1.7" { // the first VMI had no Terminate, and so has ended the installation
+					second := b.systemNamed(t, "prod-0")
+					require.False(t, triesVirtualCD(&second.VMI.Hardware) || hasCDVolume(&second.VMI.Hardware))
+					require.True(t, record.PhaseOf(second.VM.Annotations.MediaCd).IsInstalling(), "that proves nothing")
+					return
+				}
 				second := b.waitForMemberBoots(t, 2)
 				require.True(t, record.PhaseOf(second.VM.Annotations.MediaCd).IsInstalling())
 

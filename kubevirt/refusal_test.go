@@ -165,8 +165,9 @@ func TestForceOffRemovesATrayThatBlocksIt(t *testing.T) {
 	b, _ := s.startReplicaWith(t, loopbackMedia)
 	b.insert(t, "node-1", images.URL+"/a.iso")
 	b.waitFor(t, "node-1", hasCDState(model.MediaReady))
-	b.eject(t, "node-1")
 	b.resetVM(t, "node-1", redfish.ResetOn)
+	b.waitFor(t, "node-1", isOn)
+	b.eject(t, "node-1")
 	require.True(t, b.waitFor(t, "node-1", isOn).HasTray(redfish.MediaCd))
 	s.patchExternally(t, "KubeVirt", disableHotplug)
 	poll.Until(t, func() bool { // on a busy machine, the removal can take longer than a request waits

@@ -233,7 +233,8 @@ func TestRestartTimesOutWithAHotpluggedImport(t *testing.T) {
 	b, _ := startWithLocalStorage(t, model.Always, clock.install)
 	b.insert(t, "node-0", images.URL+"/a.iso")
 	b.waitForNode0(t, hasCDState(model.MediaReady))
-	b.eject(t, "node-0") // leaves an empty drive
+	b.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd)) // so that the empty drive stays
+	b.eject(t, "node-0")
 	b.reset(t, redfish.ResetOn)
 	b.waitForNode0(t, hasRun)
 	b.insert(t, "node-0", images.URL+"/slow.iso")

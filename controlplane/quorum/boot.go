@@ -5,6 +5,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // checkBoot sets Installer and Disc of a running member. A connected target cluster tells an installer from a member by
@@ -25,8 +26,9 @@ func (m *Member) keepsDisc() bool {
 	if next == nil || !member.BootSequence(&m.VMI.Spec).HasDisc() {
 		return false
 	}
-	// The server can take its image out of the boot order, which is nobody's word.
-	return member.BootSequence(next).HasDisc() || member.MediumOf(next, markers.CdDisk) == bootorder.AnyContent
+	// The server can take its image out of the boot order, and its volume out of the drive. Neither is anybody's word.
+	hasImage := member.MediumOf(next, markers.CdDisk) == bootorder.AnyContent || record.HoldsImage(m.VM.Annotations[markers.MediaCd])
+	return member.BootSequence(next).HasDisc() || hasImage
 }
 
 func (m *Member) triesNetworkOnce() bool {

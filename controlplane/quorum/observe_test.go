@@ -37,6 +37,10 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		o.VMIs[0].Spec.Volumes = append(o.VMIs[0].Spec.Volumes, kubevirtv1.Volume{Name: markers.CdDisk, VolumeSource: iso})
 		o.VMs[0].Spec.Template.Spec.Volumes = o.VMIs[0].Spec.Volumes
 	}
+	detached := func(o *quorum.Objects) {
+		o.VMs[0].Spec.Template.Spec.Volumes = o.VMIs[0].Spec.Volumes[:len(o.VMIs[0].Spec.Volumes)-1]
+		o.VMs[0].Annotations[markers.MediaCd] = `{"v":1,"state":"ready","once":true,"installing":true,"unwatched":true}`
+	}
 	recorded := func(vmiUID string, disk bool) edit {
 		return func(o *quorum.Objects) {
 			o.VMs[0].Annotations[record.InstallationAnnotation] = fmt.Sprintf(`{"v":1,"vmi":%q,"disk":%t}`, vmiUID, disk)
@@ -96,6 +100,8 @@ func TestObserveDerivesMemberPhase(t *testing.T) {
 		"an empty tray first":                  {"healthy (for 4m0s)", []edit{cdFirst}},
 		"a live ISO with an agent":             {"installing (for 5m0s): booted from CD or network", []edit{cdFirst, disc}},
 		"ISO behind a blank disk":              {"installing (for 5m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc}},
+		"ISO that the server has detached":     {"installing (for 5m0s): " + mayRunISO, []edit{fresh, disc, detached}},
+		"ISO after an unwatched installation":  {"installing (for 6m0s): " + mayRunISO, []edit{disc, startedBefore, detached}},
 		"ISO after install timeout":            {"stalled (for 1m0s): may be running from the inserted ISO; " + afterInstallation, []edit{fresh, disc, func(o *quorum.Objects) { o.Plane.Spec.Health.InstallTimeout = "4m" }}},
 		"ISO with a healthy verdict":           {"healthy (for 4m0s)", []edit{fresh, disc, verdict("cp1-prod-0-instance", "")}},
 		"ISO booted by a previous VMI":         {"healthy (for 4m0s)", []edit{disc, startedBefore}},

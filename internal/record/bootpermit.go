@@ -22,6 +22,9 @@ const (
 	InstallationAwaited
 	// InstallationRunning stays behind the disks, and so boots again after an eviction, a crash or a power cut.
 	InstallationRunning
+	// InstallationUnwatched has had a VMI that no reboot ends, and whose serial console log cannot be read. Nothing will show how
+	// that went, so no later VMI gets the image, and the controller takes nothing for installed.
+	InstallationUnwatched
 	// InstallationFinished leaves the image inserted.
 	InstallationFinished
 )
@@ -29,10 +32,10 @@ const (
 // IsRestricted reports whether the image may start unselected only during its installation.
 func (p InstallationPhase) IsRestricted() bool { return p >= ImageUnselected }
 
-// IsInstalling reports whether an installation is known to be unfinished.
+// IsInstalling reports whether an installation has begun, and nothing has shown that it has finished.
 func (p InstallationPhase) IsInstalling() bool { return phaseFlags[p].Installing }
 
-// IsLeftOut reports whether a new VMI has the image in its boot order only if a client selects it.
+// IsLeftOut reports whether the image must not start unless a client selects it, not even in the active VMI.
 func (p InstallationPhase) IsLeftOut() bool { return p.IsRestricted() && !p.IsInstalling() }
 
 // BootPermit is the part of the annotation markers.MediaCd that says whether its image may start without being selected.
@@ -60,6 +63,7 @@ type storedPhase struct {
 	Once       bool `json:"once,omitempty"`
 	Installing bool `json:"installing,omitempty"`
 	Unused     bool `json:"unused,omitempty"`
+	Unwatched  bool `json:"unwatched,omitempty"`
 }
 
 var phaseFlags = [...]storedPhase{
@@ -69,6 +73,7 @@ var phaseFlags = [...]storedPhase{
 	ImageUnselected:       {Once: true, Unused: true},
 	InstallationAwaited:   {Once: true, Installing: true, Unused: true},
 	InstallationRunning:   {Once: true, Installing: true},
+	InstallationUnwatched: {Once: true, Installing: true, Unwatched: true},
 	InstallationFinished:  {Once: true},
 }
 

@@ -8,3 +8,15 @@ func WasEjectedFrom(annotation, vmi string) bool {
 	}
 	return Decode(annotation, &medium) == nil && medium.EjectedFrom == vmi
 }
+
+// HoldsImage reports whether the value of the annotation markers.MediaCd has an imported image. Its volume need not be in the
+// VM's template.
+func HoldsImage(annotation string) bool {
+	var medium struct {
+		State string `json:"state"`
+	}
+	return Decode(annotation, &medium) == nil && medium.State == MediumReady
+}
+
+// MediumReady is the stored state of an imported image.
+const MediumReady = "ready"

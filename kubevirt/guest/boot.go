@@ -87,7 +87,7 @@ func (b Boot) From() string {
 // Boot selects a boot device the way SeaBIOS and OVMF were observed to. If any device has a boot order, only such
 // devices are tried; otherwise only the first disk is. Empty and unbootable media are skipped, except that BIOS hangs
 // on a partitioned disk without boot code. Skipping a NIC takes pxeTimeout (0 selects the firmware's default). Skipping
-// other devices takes no time.
+// other devices takes no time. If none of them boots, UEFI searches the other drives.
 func (m Machine) Boot(pxeTimeout time.Duration) Boot {
 	var elapsed time.Duration
 	for _, d := range m.bootCandidates() {
@@ -98,6 +98,11 @@ func (m Machine) Boot(pxeTimeout time.Duration) Boot {
 			return Boot{Outcome: Hung, Device: d, After: elapsed}
 		case d.Kind == NIC:
 			elapsed += m.pxeTimeout(pxeTimeout)
+		}
+	}
+	for _, d := range m.Devices {
+		if m.Firmware == UEFI && d.Kind != NIC && d.Content.isBootable(d.Kind) {
+			return Boot{Outcome: Booted, Device: d, After: elapsed}
 		}
 	}
 	return Boot{Outcome: Nothing, After: elapsed}

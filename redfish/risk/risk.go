@@ -52,6 +52,8 @@ const (
 	Insert    Action = "Insert"
 	Eject     Action = "Eject"
 	BootImage Action = "BootImage"
+	// InsertUSB is an insertion into the virtual USB stick.
+	InsertUSB Action = "InsertUSB"
 )
 
 var (

@@ -38,6 +38,18 @@ type step struct {
 var corrections = strings.NewReplacer(
 	// The installer of the second member has rebooted into its disk, which ends a first installation.
 	"{data: FirstInstallation}, {phase: Installing,", "{data: Used}, {phase: Installing,",
+	// A plain VM that is off loses its empty drive.
+	halted+"[{name: root, disk: {bus: virtio}, bootOrder: 3}, "+emptyDrive+"]", halted+"[{name: root, disk: {bus: virtio}, bootOrder: 3}]",
+	halted+"[{bootOrder: 3, disk: {bus: virtio}, name: root}, "+emptyDrive+"]", halted+"[{bootOrder: 3, disk: {bus: virtio}, name: root}]",
+	afterHTTPBoot+", {name: kubevirt-redfish-cd, bootOrder: 8}]", afterHTTPBoot+"]",
+	"Disabled, BootSourceOverrideTarget: UefiHttp, BootOrder: [Boot7B1B, Boot38D5, Boot529E]", "Disabled, BootSourceOverrideTarget: UefiHttp, BootOrder: [Boot7B1B, Boot38D5]",
+)
+
+// Parts of the scenarios that are corrected.
+const (
+	halted        = "{runStrategy: Halted, template: {metadata: {}, spec: {architecture: amd64, domain: {devices: {disks: "
+	emptyDrive    = "{bootOrder: 8, cdrom: {bus: sata}, name: kubevirt-redfish-cd}"
+	afterHTTPBoot = "virtualmachines/http\n  status: 200\n  contains: {spec: {template: {spec: {domain: {devices: {disks: [{name: root, bootOrder: 3}"
 )
 
 // runScenarios runs the scenarios of a fixture concurrently, and returns when all have ended.

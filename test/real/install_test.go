@@ -100,16 +100,30 @@ func (v *vm) requireNoInstallerAfterDiskFailure(firmware string) {
 	}
 	v.openSerial().send("dd if=/dev/zero of=/dev/vda bs=1M count=64 conv=fsync && reboot -f\r")
 
-	await(v.t, "the firmware to give up", func() string {
-		require.Equal(v.t, want, v.bootLog(), "something has booted")
-		logs := v.serialLogs()
-		return consoleTail(cursorMove.ReplaceAllString(logs[len(logs)-1], ""))
-	}, nothingToBoot.MatchString)
+	v.requireNothingBootsAfter(want)
 	require.False(v.t, triesImage(&v.vmi().Spec))
-	// OVMF finds even an ISO without a bootOrder, so the server must have ejected it.
-	keepsISO := firmware == bios
-	require.Equal(v.t, keepsISO, slices.ContainsFunc(v.vmi().Spec.Volumes, func(volume kubevirtv1.Volume) bool { return volume.Name == markers.CdDisk }))
-	require.Equal(v.t, keepsISO, v.cd().Inserted)
+	require.Equal(v.t, firmware == bios, hasImage(&v.vmi().Spec), "OVMF finds even an ISO without a bootOrder")
+	require.True(v.t, v.cd().Inserted)
+}
+
+func hasImage(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
+	return slices.ContainsFunc(spec.Volumes, func(volume kubevirtv1.Volume) bool { return volume.Name == markers.CdDisk })
+}
+
+// requireNothingBootsAfter waits until the firmware of the last VMI has given up, with only these boots before.
+func (v *vm) requireNothingBootsAfter(boots []string) {
+	v.t.Helper()
+	await(v.t, "the firmware to give up", func() string {
+		require.Equal(v.t, boots, v.bootLog(), "something has booted")
+		return v.lastConsole()
+	}, nothingToBoot.MatchString)
+}
+
+// lastConsole returns the end of the last VMI's serial console.
+func (v *vm) lastConsole() string {
+	v.t.Helper()
+	logs := append([]string{""}, v.serialLogs()...)
+	return consoleTail(cursorMove.ReplaceAllString(logs[len(logs)-1], ""))
 }
 
 // prepare returns a VM that is off, and the parameters of InsertMedia.

@@ -90,7 +90,7 @@ describe('a risk that comes up late', { concurrency: 2 }, () => {
     const Boot = { BootSourceOverrideEnabled: 'Once', BootSourceOverrideTarget: 'Cd' };
     await server.redfish('PATCH', uri('insert'), { Boot });
     await button(dialog, 'Insert').click();
-    await awaitDialog(page, /new risk.*may contain data.*may boot this ISO/);
+    await awaitDialog(page, /new risk.*may contain data.*may boot the ISO/);
     assert.equal((await read('insert', '/VirtualMedia/Cd')).Inserted, false);
     assert.equal(await dialog.getByLabel('ISO URL').inputValue(), Image);
     await consent(page, 'Insert');
@@ -179,7 +179,7 @@ describe('a pending boot', { concurrency: 2 }, () => {
   /** @param {import('node:test').TestContext} t @param {string} name */
   async function beginBoot(t, name, running = false) {
     await awaitPower(name, running ? 'On' : 'Off');
-    const body = { Image: `${(await serveImages(t)).url}/slow.iso`, ResetType: 'ForceRestart' };
+    const body = { Image: `${(await serveImages(t)).url}/slow.iso`, ResetType: 'ForceRestart', OverwriteData: true };
     await server.redfish('POST', `${uri(name)}/Actions/Oem/KubeVirt.BootImage`, body);
   }
   /** @param {string} name */

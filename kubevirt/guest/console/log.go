@@ -20,8 +20,10 @@ type Log struct {
 	mu      sync.Mutex
 	lines   []logLine // append-only, so that readers can keep a slice
 	rotated int       // lines before those
-	closed  bool
-	changed chan struct{} // nil while nobody waits
+	// unfinished is the text after the last line end. KubeVirt logs whole lines only.
+	unfinished string
+	closed     bool
+	changed    chan struct{} // nil while nobody waits
 }
 
 type logLine struct {
@@ -29,11 +31,16 @@ type logLine struct {
 	text string
 }
 
-// Append adds complete lines.
+// Append adds the text that the guest has written.
 func (l *Log) Append(now time.Time, text string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	text, l.unfinished = l.unfinished+text, ""
 	for line := range strings.Lines(text) {
+		if !strings.HasSuffix(line, "\n") {
+			l.unfinished = line
+			return
+		}
 		if len(l.lines) == maxLogLines {
 			l.lines = nil
 			l.rotated += maxLogLines

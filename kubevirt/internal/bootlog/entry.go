@@ -43,6 +43,12 @@ func startedEntry(line string) (redfish.BootSource, bool) {
 	return found.source, found.text != ""
 }
 
+// failedEntry describes the entry in a line with which OVMF reports a failure.
+func failedEntry(line string) Failure {
+	_, name, _ := strings.Cut(line, "BdsDxe: failed to ")
+	return Failure{Exists: true, Source: find(ovmfEntries, name).source, IsLastProtocol: strings.Contains(name, `"UEFI HTTPv6`)}
+}
+
 // find returns the zero value if no entry matches.
 func find(known []entry, line string) entry {
 	for _, e := range known {

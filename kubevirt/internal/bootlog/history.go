@@ -15,9 +15,9 @@ type Boot struct {
 	// Source is Cd, Pxe or Hdd. It is empty while the firmware searches, or shows one of its own programs.
 	Source redfish.BootSource
 	At     time.Time
-	// IsSearching is true if OVMF has failed to boot an entry at that time, and has announced nothing since. After its last
-	// entry it searches all drives for a loader, also those without a bootOrder, and starts what it finds in silence.
-	IsSearching bool
+	// Failed is the entry that OVMF has failed to boot at that time, if it has announced nothing since. After its last entry it
+	// searches all drives for a loader, also those without a bootOrder, and starts what it finds in silence.
+	Failed Failure
 	// Kernel is true once a kernel has written to the serial port.
 	Kernel bool
 	// AfterAttempt is true if an earlier boot was from a CD or the network.
@@ -25,6 +25,17 @@ type Boot struct {
 	// AfterInstaller is true if such a boot also ran an operating system, and AfterRepeat if there were several such
 	// boots. Both are false if somebody has chosen this boot in the firmware's menu.
 	AfterInstaller, AfterRepeat bool
+}
+
+// Failure is a boot entry that has not worked. The zero value is none.
+//
+// The silence after it may also be a network boot. OVMF announces that without a line end, and KubeVirt logs whole lines only.
+type Failure struct {
+	Exists bool
+	// Source is empty for an entry that is no disk, CD or interface.
+	Source redfish.BootSource
+	// IsLastProtocol is true for HTTP over IPv6, which is the last entry of an interface.
+	IsLastProtocol bool
 }
 
 // IsInstaller reports whether the boot is from a CD or the network.
@@ -98,10 +109,10 @@ func (h *History) Add(line Line) {
 		h.finish(line.At)
 	}
 	switch {
-	case line.has(ovmfSequels) && h.current.IsSearching:
+	case line.has(ovmfSequels) && h.current.Failed.Exists:
 		h.current = Boot{}
 	case line.has(ovmfFailures) && !line.has(ovmfSequels) && h.current.Source == "":
-		h.current = Boot{At: line.At, IsSearching: true}
+		h.current = Boot{At: line.At, Failed: failedEntry(line.Text)}
 	}
 	if source, ok := startedEntry(line.Text); ok {
 		h.start(source, line.At)

@@ -145,6 +145,6 @@ func TestSearchOfAllDrivesFollowsAFailureUntilOVMFSaysAnythingElse(t *testing.T)
 		at := time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
 		h.Add(Line{At: at, Text: failure})
 		h.Add(Line{At: at.Add(time.Second), Text: next})
-		require.Equal(t, want, h.Current().IsSearching, next)
+		require.Equal(t, want, h.Current().Failed.Exists, next)
 	}
 }

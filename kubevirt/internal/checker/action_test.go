@@ -91,6 +91,11 @@ var (
 		w.isDiskBlank = true
 		return true
 	}}
+	// useUEFI is only for setups.
+	useUEFI = &action{name: "the VM gets UEFI", change: func(w *world) bool {
+		bootloader := map[string]any{"efi": map[string]any{"secureBoot": false, "persistent": true}}
+		return w.patch([]plan.Operation{{Op: "replace", Path: "/spec/template/spec/domain/firmware/bootloader", Value: bootloader}}) == nil
+	}}
 	exchangeDisk = &action{name: "the disk is exchanged", change: func(w *world) bool {
 		if w.installation == installationOpen {
 			w.installation = installationInDoubt

@@ -413,14 +413,18 @@ func (c *cluster) endGuest(phase string) {
 	c.touchVMI()
 }
 
-// bootGuest boots the first device of the VMI, whose boot order never changes. A guest that is stuck at a blank disk counts
-// as running from it.
+// bootGuest boots the first device of the VMI, whose boot order never changes. If none boots, UEFI searches all drives.
+// A guest that is stuck at a blank disk counts as running from it.
 func (c *cluster) bootGuest() {
 	template := c.vmi.template
 	c.vmi.booted = template.hardware.BootSequence()[0].Source
 	failsToBoot := c.isDiskBlank || diskOf(template) == otherDisk
 	if c.vmi.booted == redfish.BootHdd && failsToBoot && triesImage(template) {
 		c.vmi.booted = redfish.BootCd
+	}
+	if searches := c.vmi.booted == redfish.BootHdd && failsToBoot && template.hardware.EFI; searches && c.vmi.hasImage() {
+		c.vmi.booted = redfish.BootCd // in silence
+		return
 	}
 	if c.vmi.booted != redfish.BootHdd || triesImage(template) { // nobody follows the log of any other guest
 		c.vmi.log = append(slices.Clip(c.vmi.log), c.eventTime())

@@ -64,6 +64,14 @@ func misreadingPermit(change func(*record.BootPermit)) mutation {
 	})
 }
 
+// takingForBIOS is a mutation in which no job knows that the firmware searches all drives.
+var takingForBIOS = misreading(func(m *model.Machine) *model.Machine {
+	m.VM = new(*m.VM)
+	m.VM.Template.EFI = false
+	m.VM.Template.BIOSSerial = true
+	return m
+})
+
 // misreadingBootAction returns a mutation in which the second check of a BootImage sees another record.
 func misreadingBootAction(change func(*model.BootAction)) mutation {
 	return func(original planner) planner {
@@ -207,6 +215,20 @@ func TestSearchFindsDeliberateFaults(t *testing.T) {
 		"the image of a BootImage is always enabled": {
 			misreadingPermit(func(p *record.BootPermit) { *p = record.BootPermit{Enabled: true} }),
 			imageScope, imageLeaves,
+		},
+		"a finished installer keeps its volume, with the log": {
+			takingForBIOS, scope{uefiScope.bound, "UEFI.*; with reb", uefiScope.actions}, imageIsGone,
+		},
+		"a finished installer keeps its volume, without the log": {
+			takingForBIOS, scope{uefiScope.bound, "UEFI.*neither", uefiScope.actions}, imageIsGone,
+		},
+		"an installation outlasts its first VMI without the log": {
+			misreadingPermit(func(p *record.BootPermit) {
+				if p.Phase == record.InstallationUnwatched {
+					*p = record.BootPermit{Enabled: true}
+				}
+			}),
+			scope{bound{calm: 2}, "booted an image.*neither", "^(On|Force)"}, imageLeaves,
 		},
 		"an eviction counts as the installer's reboot": {
 			misreading(func(m *model.Machine) *model.Machine {

@@ -36,7 +36,8 @@ func (w *world) expectImage(j *job) {
 	replacesGuest := j.action.power == wishRestart && len(j.plan.Calls) > 0
 	startsGuest := replacesGuest || j.planned.WillBeOff()
 	keepsCD := m.Medium(redfish.MediaCd).IsInserted() && !m.BootAction().IsRunning()
-	if !startsGuest || !keepsCD {
+	mayBeDetached := m.VM.Template.EFI && w.installation != installationOpen && !m.Override().BootsVirtualCD()
+	if !startsGuest || !keepsCD || mayBeDetached {
 		return
 	}
 	w.image = imageAttached
@@ -79,6 +80,9 @@ func (w *world) allowReplacement() {
 }
 
 func (w *world) observeBoot() {
+	if w.followsInstallation && w.vmi.booted == redfish.BootCd {
+		w.broken = imageIsGone
+	}
 	w.isInstallerNew = w.vmi.booted != redfish.BootHdd
 	w.wasExcused = w.isInstallerNew && w.isRepeatExcused()
 	w.observeImage()

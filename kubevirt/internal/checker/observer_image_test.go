@@ -16,6 +16,8 @@ type imageObserver struct {
 	hasJustBegun bool
 	// isBeginUnseen is true while only a VMI shows that the installation has begun on a blank or an exchanged disk.
 	isBeginUnseen bool
+	// followsInstallation is true if the last VMI was created after the installation, and without an override for the CD.
+	followsInstallation bool
 	// ejectedImage is the sequence number of the last image whose BootImage was pending at an eject, or 0.
 	ejectedImage int
 	// keepsGuest is true from such an eject until the next action.
@@ -57,6 +59,11 @@ func (w *world) observeImageBoot() {
 		w.allowReplacement() // KubeVirt may have created the VMI before the image left the boot order
 	case w.vmi.booted == redfish.BootHdd:
 		w.endInstallation(w.setup.hasLog() && !w.vmi.deleted && !w.mustDeleteVMI() && w.request == nil)
+	}
+	// Nothing will show the end of this VMI's installer, so no later VMI gets the image.
+	isUnwatched := !w.setup.hasLog() && w.vmi.template.hardware.RebootPolicy != model.RebootPolicyTerminate
+	if w.installation == installationOpen && canBootImage && isUnwatched {
+		w.installation = installationEnding
 	}
 }
 

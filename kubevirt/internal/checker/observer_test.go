@@ -23,6 +23,7 @@ const (
 	imageBoots        = "a requested image boots, or its task fails"
 	imageStays        = "an image stays in the boot order during its installation"
 	imageLeaves       = "after its installation, an image is tried only if it is selected"
+	imageIsGone       = "no finished installer starts in a VMI that was created after its installation ended"
 	imageIsWanted     = "no image starts over data that nobody has selected it for"
 	listHolds         = "no request with a list of risks has an effect outside that list"
 	ejectCancels      = "an eject cancels a pending BootImage, and the guest keeps running"
@@ -281,6 +282,9 @@ func (w *world) observeChange(before *cluster) {
 func isOnce(b *model.BootState) bool { return b.IsArmed() && b.BootsInstallerOnce() }
 
 func (w *world) observeNewVMI() {
+	cd := w.vm.machine().Medium(redfish.MediaCd)
+	isFinished := w.installation == installationOver && cd.IsInserted() && int(cd.Insertion) == w.observedImage
+	w.followsInstallation = isFinished && !w.vm.records.Boot.BootsVirtualCD()
 	switch {
 	case w.mustBeOff:
 		w.broken = stopHolds

@@ -65,7 +65,11 @@ func newSearch(t *testing.T, sc scope, mutate mutation) *search {
 	if sc.actions != "" {
 		actions = matching(t, slices.Concat(allActions, rareActions), sc.actions)
 	}
-	for _, setup := range matching(t, allSetups(), sc.setups) {
+	setups := allSetups()
+	if strings.Contains(sc.setups, "UEFI") {
+		setups = uefiSetups()
+	}
+	for _, setup := range matching(t, setups, sc.setups) {
 		s.initial = append(s.initial, newWorld(setup, actions, sc.bound, mutate))
 	}
 	return s
@@ -211,6 +215,8 @@ var (
 	// An agent is restarted, its client selects the disk, and it powers off.
 	spareScope = scope{bound{calm: 3}, "waiting in an agent", "evicted|crashes|^ForceRestart|Hdd|Eject|powers off"}
 	imageScope = scope{bound{calm: 3}, "booted an image", "evicted|guest|^(On|Force|boot Once)"}
+	// An installation ends, and the disk does not boot.
+	uefiScope = scope{bound{calm: 3}, "UEFI", "evicted|reboots|powers off|stops booting|^(On|Force|boot Once)"}
 	// An image is inserted, with or without an override, and the disk changes.
 	dataScope  = scope{bound{calm: 3}, "new|Always VM: off;|inserted image", "^(On|ForceRestart|Insert|boot Once|BootImage with On|the disk)|reboots|evicted"}
 	listScope  = scope{bound{calm: 3}, "(new|Always VM: (off|running)); with reb", "^(with a list|On|ForceOff|Insert|boot Once|virtctl start)|exchanged"}
@@ -219,6 +225,7 @@ var (
 		holdScope,
 		spareScope,
 		imageScope,
+		uefiScope,
 		dataScope,
 		listScope,
 		{bound: bound{racing: 1}},
@@ -227,6 +234,8 @@ var (
 	soakScopes = []scope{
 		{bound: bound{calm: 2}},
 		{bound: bound{calm: 3}, setups: "booted an image|waiting in an agent"},
+		{bound{calm: 4}, uefiScope.setups, uefiScope.actions},
+		{bound{calm: 1, racing: 1, faults: 1}, uefiScope.setups, uefiScope.actions},
 		{bound{calm: 4}, dataScope.setups, dataScope.actions},
 		{bound{racing: 2}, dataScope.setups, dataScope.actions},
 		{bound{calm: 1, racing: 1, faults: 1}, "new|inserted image", dataScope.actions},

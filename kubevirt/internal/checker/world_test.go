@@ -67,6 +67,19 @@ func allSetups() (setups []setup) {
 		setup{barePlatform, model.Always, "running an installer", []*action{oncePxe, forceRestart}})
 }
 
+// uefiSetups are only for the searches that name them, and that insert no image. The model lacks the rule that stops the
+// firmware's search for an image that nobody has selected yet.
+func uefiSetups() (setups []setup) {
+	for _, p := range append(slices.Clone(platforms), barePlatform) {
+		for _, strategy := range []model.RunStrategy{model.Always, model.Manual} {
+			setups = append(setups,
+				setup{p, strategy, "UEFI, after BootImage", []*action{useUEFI, eraseDisk, restartWithImage, finishImport}},
+				setup{p, strategy, "UEFI, after InsertMedia", []*action{useUEFI, insert, finishImport, onceCD, forceRestart}})
+		}
+	}
+	return setups
+}
+
 // world is a state of the search. A copy shares nothing that a step changes.
 type world struct {
 	setup *setup

@@ -30,8 +30,8 @@ func (c Check) BootImage(m *model.Machine) []risk.Risk { return c.forAction(m, r
 
 // Insert is for an insertion that replaces the device's medium.
 func (c Check) Insert(m *model.Machine, device redfish.MediaID) []risk.Risk {
-	if device != redfish.MediaCd {
-		return nil
+	if device == redfish.MediaUSB {
+		return c.forAction(m, risk.InsertUSB)
 	}
 	return c.forAction(m, risk.Insert)
 }

@@ -78,7 +78,7 @@ func (m *Machine) BootDevices() BootDevices {
 	cd := m.currentCD()
 	withCD := m.Drive(redfish.MediaCd) != nil || cd.Is(MediaReady) && !cd.IsAdopted()
 	devices := ListBootDevices(&m.VM.Template, m.Override(), withCD)
-	return devices.WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{}))).WithDisabledCD(m.isCDDisabled(cd))
+	return devices.WithImageIn(m.ImageDrive(m.DesiredDrives(Capabilities{IsGuess: true}))).WithDisabledCD(m.isCDDisabled(cd))
 }
 
 // BootOrder returns the persistent boot order, which applies without an override. It includes a disabled device.

@@ -3,7 +3,6 @@ package model
 import (
 	"slices"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
 )
 
@@ -43,6 +42,14 @@ func (m *Machine) MaybeBootableDisk() string {
 	return d.Name
 }
 
+// MayHaveSkippedInstaller reports whether the service has put a disk before the target of the active VMI's one-time boot, and
+// nothing shows which of them has started.
+func (m *Machine) MayHaveSkippedInstaller() bool {
+	i := m.Installation()
+	isOneTimeBoot := i.Target != NoInstaller && !i.Record.Continued
+	return isOneTimeBoot && !m.VM.DiskFirst && !m.VMI.Hardware.TriesInstallerFirst() && !i.Record.HasShownBoot()
+}
+
 // inheritsDisks reports whether a member has a report that does not vouch for blank disks, as after it was recreated on
 // retained ones, or if its root disk has an image.
 func (m *Machine) inheritsDisks() bool {
@@ -78,7 +85,7 @@ func (m *Machine) WithDiskHistory(claims Claims) *Machine {
 
 // hasReusedVolume reports whether a disk that the spec declares as blank has a volume that did not begin empty.
 func (m *Machine) hasReusedVolume(claims Claims) bool {
-	if m.VM.Labels[markers.ManagedBy] == markers.Product { // the controller creates a member's disks, and reports on them
+	if m.isCreatedByController() { // the controller creates a member's disks, and reports on them
 		return false
 	}
 	return slices.ContainsFunc(m.VM.Template.Disks, func(d Disk) bool {

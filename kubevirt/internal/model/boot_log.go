@@ -1,6 +1,11 @@
 package model
 
-import "github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+import (
+	"slices"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/redfish"
+)
 
 // The service follows the serial console log of every one-time boot, and records what the firmware starts. Without
 // rebootPolicy, a VMI keeps its boot order across the guest's reboots, so the service also replaces the VMI when the
@@ -142,3 +147,17 @@ func (h *Hardware) LosesBootEntries() bool { return h.EFI && !h.Present.Persiste
 
 // HasBootloader reports whether the spec selects BIOS or UEFI itself.
 func (h *Hardware) HasBootloader() bool { return h.Present.bootloader }
+
+// MayTryNetworkAfter reports whether OVMF may go on to a network boot when an entry of that source has failed. It tries
+// several entries for an interface, one for each protocol.
+func (h *Hardware) MayTryNetworkAfter(failed redfish.BootSource, wasLastProtocol bool) bool {
+	remaining := h.firmwareSequence()
+	// The log does not say which device of that kind has failed, so it may have been the first.
+	if i := slices.IndexFunc(remaining, func(d bootorder.Device) bool { return d.Kind == bootorder.Kind(failed) }); i >= 0 {
+		remaining = remaining[i:]
+		if wasLastProtocol {
+			remaining = remaining[1:]
+		}
+	}
+	return slices.ContainsFunc(remaining, func(d bootorder.Device) bool { return d.Kind == bootorder.Network })
+}

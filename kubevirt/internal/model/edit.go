@@ -43,7 +43,7 @@ func (m *Machine) edits() (list []Edit) {
 		switch pvc := m.Drive(device).volume(); {
 		case m.IsMissingFromTemplate(device):
 			list = append(list, Edit{Kind: RemovedVolume, Device: device})
-		case pvc != "" && pvc != m.DesiredVolume(device):
+		case pvc != "" && pvc != m.MediumVolume(device):
 			list = append(list, Edit{Kind: ForeignVolume, Device: device, PVC: pvc})
 		case m.Drive(device) != nil && !m.ExpectsDrive(device):
 			list = append(list, Edit{Kind: ForeignDrive, Device: device})
@@ -64,7 +64,7 @@ func (m *Machine) edits() (list []Edit) {
 // hasEditedBootOrder is false while the service has changes of its own to make, which would look the same.
 func (m *Machine) hasEditedBootOrder() bool {
 	cd := m.Medium(redfish.MediaCd)
-	hasProgressed := m.IsOverrideConsumed() || m.Installation().CD != cd
+	hasProgressed := m.IsOverrideConsumed() || m.Installation().CD != cd || m.IsImageDetached() && m.Drive(redfish.MediaCd).volume() != ""
 	awaitsImage := cd.Is(MediaImporting) || cd != nil && cd.Withheld
 	if hasProgressed || awaitsImage || cd.IsAdopted() { // the legacy implementation orders its drive differently
 		return false

@@ -131,6 +131,8 @@ type Capabilities struct {
 	ConsoleLog bool
 	// ReadLogs is true if the service may read those logs in the VM's namespace.
 	ReadLogs bool
+	// IsGuess is true for the result of [Machine.CapabilitiesInUse], which does not prove that anything is missing.
+	IsGuess bool
 }
 
 // UserPVCs returns the PVCs of all disks except virtual media.

@@ -24,9 +24,10 @@ type Installation struct {
 	// IsImageBehindDisk is true if the active VMI falls through to an image that must not run again after its
 	// installation. A VMI keeps its boot order for life, so this can outlast the installation.
 	IsImageBehindDisk bool
-	// CanFindImage is true if the active VMI has UEFI, and an image that nothing selects. OVMF starts even a drive without a
-	// bootOrder if nothing else boots.
-	CanFindImage bool
+	// FindableImages are the devices whose images the UEFI of the active VMI would start unasked, if nothing else boots.
+	FindableImages []redfish.MediaID
+	// HasEnded is true if no VMI starts the image any more, unless a client selects it.
+	HasEnded bool
 	// SurvivesReboot is true if a reboot that the log shows does not end the installation.
 	SurvivesReboot bool
 }
@@ -57,10 +58,11 @@ func (m *Machine) Installation() Installation {
 	i.Record = m.installerBoot(cd)
 	i.Target = m.installerTarget(i.Record)
 	if i.Phase.IsRestricted() && m.IsActive() && !m.Override().SelectsVirtualCD() {
-		h := &m.VMI.Hardware
-		i.IsImageBehindDisk = h.fallsThroughTo(cdDrive(cd))
-		i.CanFindImage = h.EFI && (cd.IsAdopted() || h.Drive(redfish.MediaCd).volume() != "")
+		i.IsImageBehindDisk = m.VMI.Hardware.fallsThroughTo(cdDrive(cd), m.canDetach(cd))
 	}
+	i.FindableImages = m.findableImages(cd)
+	hasLostLastVMI := i.Phase == record.InstallationUnwatched && (!m.HasRunningGuest() || !m.canVMIBoot(cd))
+	i.HasEnded = i.Phase == record.InstallationFinished || hasLostLastVMI
 	return i
 }
 
@@ -77,10 +79,10 @@ func (i Installation) MayRunInstaller(now time.Time) bool {
 	return i.Target != NoInstaller && i.Record.MayRunInstaller(i.Record.VMI, now)
 }
 
-// MustNotBootImage reports whether the active VMI can still reach an image that has left the boot order. The service
+// MustNotBootImage reports whether the active VMI can reach an image that nobody has asked for. The service
 // follows the log of such a VMI, and replaces it if the firmware starts the image.
 func (i Installation) MustNotBootImage() bool {
-	return i.Phase.IsLeftOut() && (i.IsImageBehindDisk || i.CanFindImage)
+	return i.Phase.IsLeftOut() && i.IsImageBehindDisk || len(i.FindableImages) > 0
 }
 
 func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
@@ -88,7 +90,7 @@ func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 		return NoInstaller
 	}
 	h := &m.VMI.Hardware
-	hasImage := h.Drive(redfish.MediaCd).volume() != ""
+	hasImage := h.Drive(redfish.MediaCd).volume() != "" || m.IsImageDetached()
 	if hasImage && h.firmwareSequence().OneTimeTarget().Name == VirtualCD.ID {
 		return InstallerImage
 	}
@@ -99,9 +101,12 @@ func (m *Machine) installerTarget(r record.Installation) InstallerTarget {
 // drive in the persistent order.
 func (b *BootState) SelectsVirtualCD() bool { return b.BootsVirtualCD() || b.CDPosition != nil }
 
-// fallsThroughTo requires the drive to be the first CD, because the log does not say which drive is which.
-func (h *Hardware) fallsThroughTo(drive string) bool {
+// fallsThroughTo requires the drive to be the first CD, because the log does not say which drive is which. A VMI that KubeVirt has
+// created just before the image was detached may have booted it, although its drive is empty by now.
+func (h *Hardware) fallsThroughTo(drive string, isDetached bool) bool {
 	sequence := h.firmwareSequence()
-	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool { return d.Kind == bootorder.CD && d.CanBoot() })
+	i := slices.IndexFunc(sequence, func(d bootorder.Device) bool {
+		return d.Kind == bootorder.CD && (d.CanBoot() || isDetached && d.Name == drive)
+	})
 	return i > 0 && sequence[i].Name == drive
 }

@@ -71,11 +71,15 @@ func (h *Hardware) hasClaimBeyond(names []string) bool {
 
 // isCDDisabled reports whether the virtual CD, with this medium or none, is in the boot order only if a client selects it.
 func (m *Machine) isCDDisabled(cd *Medium) bool {
-	if cd.IsInserted() {
-		return cd.orderPhase().IsLeftOut()
+	switch phase := cd.orderPhase(); {
+	case !cd.IsInserted(): // a VMI keeps its boot order, so an empty tray in it would start whatever is inserted later
+		return !cd.isEnabledTray() && m.hasStorage()
+	case phase == record.InstallationUnwatched:
+		// UEFI finds a volume that has to stay for now. Only its bootOrder tells the controller that a VMI may have booted it.
+		return !m.awaitsDetachment(cd)
+	default:
+		return phase.IsLeftOut()
 	}
-	// A VMI keeps its boot order, so an empty tray in it would start whatever is inserted later.
-	return !cd.isEnabledTray() && m.hasStorage()
 }
 
 // isEnabledTray reports whether a client has enabled the drive for its next image. m may be nil.
@@ -126,6 +130,36 @@ func (m *Machine) currentCD() *Medium {
 	return &next
 }
 
+// CDFor is [Installation.CD] with what only the cluster's capabilities tell. A template is planned for the next VMI, so it
+// loses the image while the last VMI of the installation still runs, and no replica has to see that one end.
+func (m *Machine) CDFor(caps Capabilities) *Medium {
+	cd := m.currentCD()
+	if !cd.Is(MediaReady) || cd.IsNewerFormat() || !m.hasRunUnwatched(cd, caps) {
+		return cd
+	}
+	next := *cd
+	if next.Phase = nextPhase(cd.Phase, logRuledOut); next.Phase == cd.Phase {
+		return cd
+	}
+	return &next
+}
+
+// hasRunUnwatched is the observation logRuledOut. A failure to read the log does not count, because it may pass.
+func (m *Machine) hasRunUnwatched(cd *Medium, caps Capabilities) bool {
+	if caps.IsGuess || !m.canVMIBoot(cd) || !m.VMI.HasRun() || m.runsContinuousImage() {
+		return false
+	}
+	h := &m.VMI.Hardware
+	logsBoots := h.isConsoleReadable(caps) && h.AnnouncesBoots() || m.hasLoggedInstaller()
+	return !logsBoots && h.RebootPolicy != RebootPolicyTerminate
+}
+
+// hasLoggedInstaller reports whether any replica has read in the log of the VMI that it has booted an installer.
+func (m *Machine) hasLoggedInstaller() bool {
+	last := m.lastInstaller()
+	return m.VMI != nil && last.Describes(m.VMI.UID) && last.HasStartedInstaller()
+}
+
 // observeBegin returns how a VMI has begun an installation, if one has.
 func (m *Machine) observeBegin(cd *Medium) observation {
 	if !cd.Is(MediaReady) {
@@ -139,6 +173,8 @@ func (m *Machine) observeBegin(cd *Medium) observation {
 		return selectedBoot
 	case cd.Phase == record.InstallationAwaited && m.canVMIBoot(cd):
 		return imageReachable
+	case cd.Phase == record.InstallationUnwatched && m.canVMIBoot(cd) && m.hasLoggedInstaller():
+		return installerLogged
 	default:
 		return nothingObserved
 	}

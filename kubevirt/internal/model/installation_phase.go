@@ -24,6 +24,11 @@ const (
 	diskBooted
 	// guestExited is the installer's own reboot or power-off, unless that may be a worker's in a discovery ISO.
 	guestExited
+	// logRuledOut is a VMI that has run with the image and without rebootPolicy Terminate, while a setting or a missing
+	// permission keeps the service from reading its boots. Its guest may install, reboot and run for weeks unseen.
+	logRuledOut
+	// installerLogged is a boot of the image in the log of the active VMI, as after the permission was granted.
+	installerLogged
 )
 
 // transitions has the phase that follows each observation. What it does not list changes nothing.
@@ -42,6 +47,14 @@ var transitions = map[record.InstallationPhase]map[observation]record.Installati
 		disksChanged: record.InstallationFinished,
 		diskBooted:   record.InstallationFinished,
 		guestExited:  record.InstallationFinished,
+		logRuledOut:  record.InstallationUnwatched,
+	},
+	record.InstallationUnwatched: {
+		selectedBoot:    record.InstallationRunning,
+		installerLogged: record.InstallationRunning,
+		disksChanged:    record.InstallationFinished,
+		diskBooted:      record.InstallationFinished,
+		guestExited:     record.InstallationFinished,
 	},
 	record.InstallationFinished: {
 		selectedBoot: record.InstallationRunning,

@@ -34,6 +34,8 @@ type DesiredDrive struct {
 	Installing bool
 	// Disabled is true for a CD that is in the boot order only if a client selects it.
 	Disabled bool
+	// Detachable is true for a CD that has its volume only if a client selects it.
+	Detachable bool
 }
 
 // isMediaDrive reports whether the named disk is a virtual media drive.
@@ -43,12 +45,28 @@ func (h *Hardware) isMediaDrive(name string) bool {
 
 // ExpectsDrive reports whether the device has had a medium, or the controller created the VM with its drive.
 func (m *Machine) ExpectsDrive(device redfish.MediaID) bool {
-	return m.Medium(device) != nil || device == redfish.MediaCd && m.VM.Labels[markers.ManagedBy] == markers.Product
+	return m.Medium(device) != nil || device == redfish.MediaCd && m.isCreatedByController()
 }
 
-// hasOwnDrive reports whether the template has the device's drive, and this product has put it there.
-func (m *Machine) hasOwnDrive(device redfish.MediaID) bool {
-	return m.ExpectsDrive(device) && m.Drive(device) != nil
+func (m *Machine) isCreatedByController() bool {
+	return m.VM.Labels[markers.ManagedBy] == markers.Product
+}
+
+// KeepsEmptyTray reports whether the drive of the virtual CD stays in the template without a volume. A VM that is off and
+// has no use for it gets rid of it, because it conflicts with the manifest of whoever has created the VM.
+func (m *Machine) KeepsEmptyTray() bool {
+	if m.Drive(redfish.MediaCd) == nil || !m.ExpectsDrive(redfish.MediaCd) {
+		return false
+	}
+	cd := m.Medium(redfish.MediaCd)
+	hasImage := cd.IsInserted() || m.BootAction().IsRunning()
+	isSelected := cd.isEnabledTray() || m.Override().SelectsVirtualCD()
+	if hasImage || isSelected || m.isCreatedByController() {
+		return true
+	}
+	isOff := !m.IsActive() && m.Intent().Power == record.Off
+	awaitsVMIWatch := m.VMI == nil && m.VM.HasVMI
+	return !isOff || awaitsVMIWatch
 }
 
 // Drive returns the device's drive in the template, or nil.
@@ -77,17 +95,17 @@ func (m *Machine) AttachBlocker() string {
 	return ""
 }
 
-// DesiredDrives returns the virtual media drives that the template should have. If KubeVirt supports empty trays, an
-// existing CD drive stays for the next medium.
+// DesiredDrives returns the virtual media drives that the template should have.
 func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 	var list []DesiredDrive
 	for _, device := range MediaDevices {
-		medium, volume := m.Medium(device), m.DesiredVolume(device)
+		medium, volume := m.Medium(device), m.MediumVolume(device)
 		drive := DesiredDrive{Device: device, Volume: volume}
 		if device == redfish.MediaCd {
-			cd := m.currentCD()
-			drive.Installing = m.isUnfinished(cd)
+			cd := m.CDFor(caps)
 			drive.Disabled = m.isCDDisabled(cd)
+			drive.Installing = m.isUnfinished(cd) && !drive.Disabled
+			drive.Detachable = m.canDetach(cd)
 		}
 		switch {
 		case medium.IsAdopted():
@@ -96,7 +114,7 @@ func (m *Machine) DesiredDrives(caps Capabilities) []DesiredDrive {
 		case volume != "":
 			drive.Hotpluggable = medium.Hotpluggable && caps.EmptyTray
 			list = append(list, drive)
-		case device == redfish.MediaCd && caps.EmptyTray && m.hasOwnDrive(device):
+		case device == redfish.MediaCd && caps.EmptyTray && m.KeepsEmptyTray():
 			list = append(list, drive)
 		}
 	}
@@ -120,11 +138,19 @@ func (m *Machine) ImageDrive(drives []DesiredDrive) string {
 }
 
 // DesiredVolume returns the volume that the device's drive should have in the template, or "".
+func (m *Machine) DesiredVolume(device redfish.MediaID) string {
+	if device == redfish.MediaCd && m.IsImageDetached() {
+		return ""
+	}
+	return m.MediumVolume(device)
+}
+
+// MediumVolume returns the volume through which a guest gets the device's medium, or "".
 //
 // With updateVolumesStrategy Migration, KubeVirt takes another volume than the VMI's for the target of a storage
 // migration. A drive then keeps its volume, which may be such a target, and an ejected one is not replaced until the VMI
 // is gone.
-func (m *Machine) DesiredVolume(device redfish.MediaID) string {
+func (m *Machine) MediumVolume(device redfish.MediaID) string {
 	medium := m.Medium(device)
 	if !medium.Is(MediaReady) || medium.IsAdopted() {
 		return ""
@@ -158,7 +184,7 @@ func (m *Machine) IsMediumWithheld() bool { return slices.ContainsFunc(MediaDevi
 
 func (m *Machine) IsWithheldFrom(device redfish.MediaID) bool {
 	medium := m.Medium(device)
-	return medium.Is(MediaReady) && !medium.IsAdopted() && m.DesiredVolume(device) != m.AttachedVolumeName(device, medium)
+	return medium.Is(MediaReady) && !medium.IsAdopted() && m.MediumVolume(device) != m.AttachedVolumeName(device, medium)
 }
 
 // UsesVolume reports whether a virtual media drive has the volume.
@@ -190,7 +216,7 @@ const NewerFormatReason = "A newer version of the service manages the VM's devic
 // CapabilitiesInUse returns capabilities that leave the template's drives and rebootPolicy unchanged.
 func (m *Machine) CapabilitiesInUse() Capabilities {
 	logged := m.Override().Serial != ""
-	caps := Capabilities{RebootPolicy: m.OwnsTerminate(), ConsoleLog: logged, ReadLogs: logged}
+	caps := Capabilities{RebootPolicy: m.OwnsTerminate(), ConsoleLog: logged, ReadLogs: logged, IsGuess: true}
 	for _, s := range m.VM.Template.Drives {
 		caps.EmptyTray = caps.EmptyTray || s.Hotpluggable || s.PVC == ""
 	}

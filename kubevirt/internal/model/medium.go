@@ -50,7 +50,7 @@ type Medium struct {
 	Shared int `json:"shared,omitempty"`
 	// Hotpluggable is true if the volume can be removed from a running VMI.
 	Hotpluggable bool `json:"hot,omitempty"`
-	// Withheld is true if the volume could not go into the template when it was ready. See [Machine.DesiredVolume].
+	// Withheld is true if the volume could not go into the template when it was ready. See [Machine.MediumVolume].
 	Withheld bool      `json:"withheld,omitempty"`
 	Since    time.Time `json:"since"`
 	// Ended is when the import ended, or the volume was attached.
@@ -109,7 +109,7 @@ type MediaState string
 
 const (
 	MediaImporting MediaState = "importing"
-	MediaReady     MediaState = "ready"
+	MediaReady     MediaState = record.MediumReady
 	MediaFailed    MediaState = "failed"
 	MediaEmpty     MediaState = "empty" // ejected
 )

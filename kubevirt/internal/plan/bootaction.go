@@ -151,7 +151,7 @@ func hasBootedImage(m *model.Machine) bool {
 	// A VMI that was created after a change of the override has the image too, but does not boot it.
 	override := *model.OnceFromCD
 	override.AfterDisk = m.Installation().Target != model.NoInstaller
-	return override.IsAppliedTo(&m.VMI.Hardware) && m.VMI.Hardware.UsesVolume(m.DesiredVolume(redfish.MediaCd))
+	return override.IsAppliedTo(&m.VMI.Hardware) && m.VMI.Hardware.UsesVolume(m.MediumVolume(redfish.MediaCd))
 }
 
 // hasActionsOverride and hasActionsCD report whether the VM still has what its applied action has set.

@@ -129,7 +129,9 @@ func (d *fakeVM) machine() *model.Machine {
 	m.VMI, m.Media = d.vmi, &model.MediaSet{}
 	for _, v := range d.drives {
 		if v.Volume == "" {
-			m = m.WithMedium(v.Device, &model.Medium{Version: model.MediumVersion, State: model.MediaEmpty}) // keeps an existing empty drive
+			tray := &model.Medium{Version: model.MediumVersion, State: model.MediaEmpty}
+			tray.Enabled = true // keeps an existing empty drive
+			m = m.WithMedium(v.Device, tray)
 			continue
 		}
 		medium := &model.Medium{Version: model.MediumVersion, State: model.MediaReady, Insertion: d.insertion, Hotpluggable: v.Hotpluggable}

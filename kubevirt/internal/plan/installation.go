@@ -11,7 +11,7 @@ import (
 func installationPatch(m *model.Machine) (patch Patch) {
 	if !m.IsOverrideConsumed() {
 		patch.storeInstallation(m)
-		patch.storeCD(m) // the record, or this replica's memory, may be the only evidence of the end
+		patch.storeCD(m, m.Installation().CD) // the record, or this replica's memory, may be the only evidence of the end
 	}
 	return patch
 }
@@ -39,8 +39,8 @@ func isRecordObsolete(m *model.Machine, installation model.Installation) bool {
 }
 
 // storeCD records in the medium that its installation has begun or ended.
-func (p *Patch) storeCD(m *model.Machine) {
-	if cd := m.Installation().CD; cd != m.Medium(redfish.MediaCd) {
+func (p *Patch) storeCD(m *model.Machine, cd *model.Medium) {
+	if cd != m.Medium(redfish.MediaCd) {
 		p.SetAnnotation(m, markers.MediaCd, cd.String())
 	}
 }

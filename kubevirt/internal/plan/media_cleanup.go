@@ -86,8 +86,10 @@ func isDriveInvalid(m *model.Machine, device redfish.MediaID, caps model.Capabil
 		return true
 	case needsEmptyTray && !caps.EmptyTray:
 		return true // KubeVirt no longer allows that, and refuses every update of the VM
+	case s.PVC == "":
+		return needsEmptyTray && device == redfish.MediaCd && !m.KeepsEmptyTray()
 	default:
-		return s.PVC != "" && s.PVC != m.DesiredVolume(device)
+		return s.PVC != m.DesiredVolume(device)
 	}
 }
 

@@ -168,7 +168,7 @@ func TestInvalidDrivesAreRemoved(t *testing.T) {
 		want   string
 	}{
 		"current medium":                 {"ready-hot", model.Drive{Device: redfish.MediaCd, PVC: cd, Hotpluggable: true}, emptyTrayCaps, "wait"},
-		"empty drive":                    {"empty", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "wait"},
+		"empty drive of a stopped VM":    {"empty", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "sync-drives"},
 		"empty drive without annotation": {"none", model.Drive{Device: redfish.MediaCd}, emptyTrayCaps, "sync-drives"},
 		"empty drive unsupported":        {"empty", model.Drive{Device: redfish.MediaCd}, model.Capabilities{}, "sync-drives"},
 		"hotplug unsupported":            {"ready-hot", model.Drive{Device: redfish.MediaCd, PVC: cd, Hotpluggable: true}, model.Capabilities{}, "sync-drives"},

@@ -19,7 +19,7 @@ func overrideStep(m *model.Machine, in Input) Step {
 	case m.IsRestoring():
 		return Step{}
 	}
-	hasProgressed := m.IsOverrideConsumed() || m.Installation().CD != m.Medium(redfish.MediaCd)
+	hasProgressed := m.IsOverrideConsumed() || m.CDFor(in.Caps) != m.Medium(redfish.MediaCd)
 	isOutdated := hasProgressed || m.DiskFirstChanged() || m.IsBootRecordOutdated()
 	if !isOutdated && !m.MustRemoveTerminate(in.Caps) {
 		return Step{}

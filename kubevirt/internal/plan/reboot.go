@@ -33,7 +33,9 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	}
 	bootsOneTimeImage := boot.Source == redfish.BootCd && installation.IsImageBehindDisk
 	if installation.Target == model.NoInstaller {
-		if !bootsOneTimeImage { // that is all for which the log of any other VMI is followed
+		// That is all that matters about any other VMI. KubeVirt may have created it before the image was detached.
+		releasesImage := boot.Source == redfish.BootHdd && m.AwaitsDetachment()
+		if !bootsOneTimeImage && !releasesImage {
 			return Patch{}, false
 		}
 		known = m.ContinuedInstallation()
@@ -43,8 +45,10 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 		return Patch{}, false
 	}
 	patch.SetAnnotation(m, record.InstallationAnnotation, next.String())
+	if bootsOneTimeImage || installation.Target == model.NoInstaller {
+		patch.storeCD(m, installation.CD) // the replaced record may have been the evidence that the image is spent
+	}
 	if bootsOneTimeImage {
-		patch.storeCD(m) // the replaced record may have been the evidence that the image is spent
 		endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
 		// A one-time boot can have a blank disk first. It runs on its VMI's disks, even if the VM has others by now.
 		isSelectedBoot := installation.Target == model.InstallerImage && !known.Continued && !known.HasShownBoot()
@@ -53,15 +57,23 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
 }
 
-// EjectFoundImage returns the patch for a VMI whose firmware searches all drives. It is empty unless that would start an image
-// that must not. No boot order keeps the next VMI from doing the same, so the image must go. The caller sends the patch only
-// together with a restart, and only if the search has just begun.
-func EjectFoundImage(m *model.Machine, now time.Time) Patch {
-	installation := m.Installation()
-	if !m.ShouldFollowLog() || !installation.CanFindImage || !installation.Phase.IsLeftOut() {
+// EjectFoundImages returns the patch for a VMI whose firmware has been silent since a boot entry failed. It is empty unless the
+// firmware must be searching all drives, and that would start an image that must not. No boot order keeps the next VMI from doing
+// the same, so the image must go. The caller sends the patch only together with a restart, and only if the search has just begun.
+func EjectFoundImages(m *model.Machine, failure bootlog.Failure, now time.Time) Patch {
+	devices := m.Installation().FindableImages
+	if len(devices) == 0 || !m.ShouldFollowLog() || m.VMI.Hardware.MayTryNetworkAfter(failure.Source, failure.IsLastProtocol) {
 		return Patch{}
 	}
-	return SetMedium(m, redfish.MediaCd, m.EjectedMedium(redfish.MediaCd, now), m.CapabilitiesInUse())
+	after, caps := m, m.CapabilitiesInUse()
+	for _, device := range devices {
+		after = after.WithMedium(device, m.EjectedMedium(device, now))
+	}
+	patch := Template(m, nil, after.DesiredDrives(caps), caps)
+	for _, device := range devices {
+		patch.SetAnnotation(m, model.MediaAnnotations[device], after.Medium(device).String())
+	}
+	return patch
 }
 
 // withBoot returns the record with what the boot adds to it.

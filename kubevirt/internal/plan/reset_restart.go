@@ -17,7 +17,7 @@ func (r resetPlanner) restart(force bool) Plan {
 		return r.deferStart(r.stopCallsBeforeStart(force)...)
 	case !m.IsActive(), m.IsStopping() && !shortensShutdown:
 		return r.powerOn()
-	case m.VM.RunStrategy == model.Once:
+	case m.VM.RunStrategy == model.Once, m.AwaitsDetachment() && r.canHalt(): // the volume leaves between the two VMIs
 		return r.deferStart(append(r.withdrawCalls(), r.haltCalls(force)...)...)
 	case m.IsStopping() && m.VM.RunStrategy == model.Always:
 		p := Plan{Calls: r.forceRestartCalls(), IsVisible: r.restartVisible()}

@@ -51,10 +51,7 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 		boot = m.Override()
 	}
 	p.boot = *boot
-	p.drives = slices.DeleteFunc(slices.Clone(drives), func(d model.DesiredDrive) bool {
-		canBeEmpty := d.Device == redfish.MediaCd && caps.EmptyTray
-		return d.Legacy || d.Volume == "" && !canBeEmpty
-	})
+	p.drives = p.ownDrives(drives)
 	p.devices = model.ListBootDevices(p.h, boot, p.desiredDrive(redfish.MediaCd) != nil).WithImageIn(m.ImageDrive(drives))
 	p.devices.WithDisabledCD(slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Disabled }))
 	p.isInstalling = slices.ContainsFunc(drives, func(d model.DesiredDrive) bool { return d.Installing })
@@ -77,9 +74,23 @@ func (p *templatePlanner) plan(boot *model.BootState, drives []model.DesiredDriv
 	if m.IsOverrideConsumed() { // the boot annotation no longer shows that
 		patch.storeInstallation(m)
 	}
-	patch.storeCD(m)
+	patch.storeCD(m, m.CDFor(caps))
 	patch.completeBootAction(m)
 	return patch
+}
+
+// ownDrives returns the drives that the patch writes, as they are under the desired boot state.
+func (p *templatePlanner) ownDrives(drives []model.DesiredDrive) (own []model.DesiredDrive) {
+	for _, d := range drives {
+		if d.Detachable && !p.boot.SelectsVirtualCD() {
+			d.Volume = ""
+		}
+		canBeEmpty := d.Device == redfish.MediaCd && p.caps.EmptyTray
+		if !d.Legacy && (d.Volume != "" || canBeEmpty) {
+			own = append(own, d)
+		}
+	}
+	return own
 }
 
 // templatePlanner collects patch operations in an order that keeps list indexes valid: updates, then removals from last
@@ -147,7 +158,7 @@ func (p *templatePlanner) updateAfterDisk() {
 func (p *templatePlanner) keepOrderOfEmptyTray() {
 	isRunning := p.m.IsActive() || p.m.WillStart()
 	tray := p.desiredDrive(redfish.MediaCd)
-	isEmpty := tray != nil && tray.Volume == ""
+	isEmpty := tray != nil && tray.Volume == "" && !tray.Detachable
 	if !isRunning || !isEmpty || p.occasion == forStart {
 		return
 	}

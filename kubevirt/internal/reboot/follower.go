@@ -182,7 +182,7 @@ func hasRunSystem(boot bootlog.Boot) bool { return boot.Source == redfish.BootHd
 
 // settleTime is long for a disk that has shown no kernel: the controller takes a boot from it for an installed system.
 func settleTime(boot bootlog.Boot) time.Duration {
-	if boot.IsSearching && !boot.Kernel {
+	if boot.Failed.Exists && !boot.Kernel {
 		return searchSettleTime
 	}
 	if boot.Source == redfish.BootHdd && !boot.Kernel {

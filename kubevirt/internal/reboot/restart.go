@@ -31,7 +31,7 @@ func (f *follower) handleBoot(ctx context.Context, boot bootlog.Boot) error {
 	if !f.isWanted(m) {
 		return nil
 	}
-	if boot.IsSearching {
+	if boot.Failed.Exists {
 		return f.handleSearch(ctx, m, boot)
 	}
 	if patch, _ := plan.RecordBoot(m, boot); patch.IsEmpty() {

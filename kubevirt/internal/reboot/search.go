@@ -15,7 +15,7 @@ const searchSettleTime = 3 * time.Second
 
 // handleSearch replaces a VMI whose firmware has gone on to an image that must not start, and ejects that image.
 func (f *follower) handleSearch(ctx context.Context, m *model.Machine, boot bootlog.Boot) error {
-	if plan.EjectFoundImage(m, f.Now()).IsEmpty() {
+	if plan.EjectFoundImages(m, boot.Failed, f.Now()).IsEmpty() {
 		return nil
 	}
 	return f.Retry(ctx, m, func(m *model.Machine) (err error) {
@@ -27,7 +27,7 @@ func (f *follower) handleSearch(ctx context.Context, m *model.Machine, boot boot
 }
 
 func (f *follower) ejectAndRestart(ctx context.Context, m *model.Machine, boot bootlog.Boot) error {
-	patch := plan.EjectFoundImage(m, f.Now())
+	patch := plan.EjectFoundImages(m, boot.Failed, f.Now())
 	if patch.IsEmpty() {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (f *follower) ejectAndRestart(ctx context.Context, m *model.Machine, boot b
 	f.Recorder.Record(apply.Event{
 		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishImageEjected", IsWarning: true,
 		Message: "Ejected the ISO and restarted the VM, because no boot device worked, and UEFI then starts any ISO that it finds. " +
-			"To boot that ISO, insert it again and set a boot override for the CD.",
+			"To boot that ISO, insert it into the virtual CD and set a boot override for the CD.",
 	})
 	return nil
 }

@@ -119,6 +119,9 @@ func installationWarnings(m *model.Machine, now time.Time) (warnings []string) {
 		}
 	case !b.IsArmed() && m.Installation().MayRunInstaller(now):
 		risks = append(risks, otherBootDevice(m, b)...)
+		if m.MayHaveSkippedInstaller() {
+			risks = append(risks, skippedInstaller(m)...)
+		}
 	}
 	if b := m.Override(); b.IsArmed() && !b.TargetsDisk() || m.Installation().MayRunInstaller(now) {
 		risks = slices.Concat(risks, discardedInstallation(m), changingMACAddresses(m), probedInstaller(m))

@@ -145,7 +145,7 @@ func imageBoot(m *model.Machine, caps *model.Capabilities) risk.ImageBoot {
 func hasInstallationEnded(m *model.Machine) bool {
 	installation := m.Installation()
 	hasRun := installation.Image() != record.ImagePassedOver
-	return installation.Phase == record.InstallationFinished && hasRun && !m.BootAction().IsRunning()
+	return installation.HasEnded && hasRun && !m.BootAction().IsRunning()
 }
 
 func passedOverMessage(m *model.Machine) string {

@@ -79,6 +79,9 @@ func overwrittenByImage(m *model.Machine, reason record.DataReason) risk.Risk {
 	if m.CanReachInsertedImage() {
 		r.Actions = []risk.Action{risk.BootImage, risk.Insert}
 	}
+	if m.FirmwareSource().EFI { // it starts an installer on the USB stick if nothing else boots
+		r.Actions = slices.Concat(r.Actions, []risk.Action{risk.InsertUSB})
+	}
 	for _, target := range m.InstallerTargets() {
 		r.OverrideTargets = append(r.OverrideTargets, string(target))
 	}

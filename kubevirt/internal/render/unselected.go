@@ -38,12 +38,20 @@ func unselectedImageCondition(m *model.Machine) redfish.Condition {
 	if m.Override().SelectsVirtualCD() {
 		return redfish.Condition{}
 	}
-	switch m.Installation().Phase {
-	case record.ImageUnselected:
+	var cause string
+	switch installation := m.Installation(); {
+	case installation.Phase == record.ImageUnselected:
 		return newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{})
-	case record.InstallationFinished:
-		return newCondition(redfish.HealthOK, "The installation from this ISO has ended, so it has left the boot order. "+selectionRemedy, time.Time{})
+	case installation.Phase == record.InstallationFinished:
+		cause = "The installation from this ISO has ended"
+	case installation.Phase == record.InstallationUnwatched:
+		cause = "Without the serial console log, the installation from this ISO ends with its first VMI"
 	default:
 		return redfish.Condition{}
 	}
+	effect := ", so it has left the boot order. "
+	if m.IsImageDetached() {
+		effect = ", so it has left the boot order. A new VMI does not get the disc either, because UEFI would start it if no disk boots. "
+	}
+	return newCondition(redfish.HealthOK, cause+effect+selectionRemedy, time.Time{})
 }

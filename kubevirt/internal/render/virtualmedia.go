@@ -61,7 +61,8 @@ func mediaStatus(m *model.Machine, device redfish.MediaID, now time.Time) redfis
 	if device == redfish.MediaCd {
 		add(unselectedImageCondition(m))
 	}
-	if !m.IsMissingFromTemplate(device) {
+	isDetached := device == redfish.MediaCd && m.IsImageDetached()
+	if !isDetached && !m.IsMissingFromTemplate(device) {
 		add(guestCondition(m, device, now))
 	}
 	return s

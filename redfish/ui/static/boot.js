@@ -33,7 +33,7 @@ export function bootTab(panel, machine, signal) {
     'An override makes the VM boot from another device than usual, either once or at every start.',
   );
   const aboutMedia = ui.muted(
-    'These drives hold files that the cluster downloads for the VM. The CD takes an ISO. The USB stick takes a disk image with data, and cannot be booted.',
+    'These drives hold files that the cluster downloads for the VM. The CD takes an ISO. The USB stick takes a disk image with data, and no boot override can select it.',
   );
   const forms = [ui.card('Boot from ISO', iso.form), ui.card('Boot override', aboutOverride, override.form)];
   const fieldset = el(

@@ -60,9 +60,9 @@ export function mediaDevice(medium, machine, signal) {
   );
 }
 
-/** Only the CD can be booted, so the other devices have no risks. @param {string} action @param {string} device */
+/** The USB stick has actions of its own. @param {string} action @param {string} device */
 const mediaRisks = (action, device) => (/** @type {System[]} */ systems) =>
-  risksOf(device === 'Cd' ? action : '', systems);
+  risksOf(device === 'Cd' ? action : `${action}USB`, systems);
 
 /** @param {System} system @param {string} device @param {string} action */
 const actionUri = (system, device, action) =>
@@ -87,7 +87,7 @@ function insertAction(medium) {
         el('p', {}, effect),
         Replace && ui.notice('Warning', `This replaces ${medium.ImageName}.`),
         risks.some(({ Id }) => Id === 'DataOverwritten') &&
-          ui.notice('Warning', 'The VM may boot this ISO at its next start or reboot.'),
+          ui.notice('Warning', `The VM may boot ${contentOf(device)} at its next start or reboot.`),
         ...image.fields,
       ],
       change: (system, accepted) => ({
