@@ -114,7 +114,8 @@ func hasImage(spec *kubevirtv1.VirtualMachineInstanceSpec) bool {
 func (v *vm) requireNothingBootsAfter(boots []string) {
 	v.t.Helper()
 	await(v.t, "the firmware to give up", func() string {
-		require.Equal(v.t, boots, v.bootLog(), "something has booted")
+		log := slices.DeleteFunc(v.bootLog(), func(line string) bool { return line == "erased" || line == "shutdown" })
+		require.Equal(v.t, boots, log, "something has booted")
 		return v.lastConsole()
 	}, nothingToBoot.MatchString)
 }

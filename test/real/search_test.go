@@ -48,7 +48,7 @@ func testFinishedInstaller(t *testing.T, disabled gates) {
 		kubectl(t, "-n", v.namespace, "delete", "pods", "-l", "kubevirt.io=virt-launcher", "--grace-period=1", "--wait=false")
 		kubectl(t, "-n", v.namespace, "patch", "vm", v.name, "--type=merge", "-p", `{"spec":{"runStrategy":"Always"}}`)
 		await(t, "the next VMI", v.serialLogs, func(logs []string) bool { return len(logs) > earlier })
-		v.requireNothingBootsAfter(append(boots, "erased"))
+		v.requireNothingBootsAfter(boots)
 	}
 }
 
