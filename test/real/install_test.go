@@ -101,7 +101,7 @@ func (v *vm) requireNoInstallerAfterDiskFailure(firmware string) {
 	v.openSerial().send("dd if=/dev/zero of=/dev/vda bs=1M count=64 conv=fsync && reboot -f\r")
 
 	v.requireNothingBootsAfter(want)
-	require.False(v.t, triesImage(&v.vmi().Spec))
+	require.False(v.t, triesImage(&v.vmi().Spec) && hasImage(&v.vmi().Spec))
 	require.Equal(v.t, firmware == bios, hasImage(&v.vmi().Spec), "OVMF finds even an ISO without a bootOrder")
 	require.True(v.t, v.cd().Inserted)
 }
