@@ -45,3 +45,7 @@ func TestSelectedBootGoesOnAlthoughTheVMHasAnotherDiskByNow(t *testing.T) {
 func TestVMIOfACancelledBootImageBeginsNoInstallationOfThePreviousImage(t *testing.T) {
 	newSearch(t, scope{bound{calm: 1, racing: 2}, "new; with reb", "^(Insert|BootImage with On|ForceOff)"}, nil).check(t)
 }
+
+func TestUnwatchedInstallationEndsAlthoughItsVMIIsGoneAtOnce(t *testing.T) {
+	newSearch(t, scope{bound{racing: 2}, "new; with neither", "^(BootImage with On|GracefulShutdown)"}, nil).check(t)
+}

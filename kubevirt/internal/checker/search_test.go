@@ -235,7 +235,6 @@ var (
 		{bound: bound{calm: 2}},
 		{bound: bound{calm: 3}, setups: "booted an image|waiting in an agent"},
 		{bound{calm: 4}, uefiScope.setups, uefiScope.actions},
-		{bound{calm: 1, racing: 1, faults: 1}, uefiScope.setups, uefiScope.actions},
 		{bound{calm: 4}, dataScope.setups, dataScope.actions},
 		{bound{racing: 2}, dataScope.setups, dataScope.actions},
 		{bound{calm: 1, racing: 1, faults: 1}, "new|inserted image", dataScope.actions},

@@ -146,7 +146,13 @@ func (m *Machine) CDFor(caps Capabilities) *Medium {
 
 // hasRunUnwatched is the observation logRuledOut. A failure to read the log does not count, because it may pass.
 func (m *Machine) hasRunUnwatched(cd *Medium, caps Capabilities) bool {
-	if caps.IsGuess || !m.canVMIBoot(cd) || !m.VMI.HasRun() || m.runsContinuousImage() {
+	if caps.IsGuess || m.runsContinuousImage() {
+		return false
+	}
+	if m.VMI == nil { // one that has come and gone since the last patch was made from this template
+		return m.IsCDOverrideConsumed() && !m.CanLogBoots(caps) && m.VM.Template.RebootPolicy != RebootPolicyTerminate
+	}
+	if !m.canVMIBoot(cd) || !m.VMI.HasRun() {
 		return false
 	}
 	h := &m.VMI.Hardware

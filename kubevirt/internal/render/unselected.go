@@ -51,7 +51,9 @@ func unselectedImageCondition(m *model.Machine) redfish.Condition {
 	}
 	effect := ", so it has left the boot order. "
 	if m.IsImageDetached() {
-		effect = ", so it has left the boot order. A new VMI does not get the disc either, because UEFI would start it if no disk boots. "
+		effect += "A new VMI does not get the disc either, because UEFI would start it if no disk boots. "
+	} else if m.AwaitsDetachment() {
+		effect = ", so the disc leaves the drive when this VMI ends. "
 	}
 	return newCondition(redfish.HealthOK, cause+effect+selectionRemedy, time.Time{})
 }
