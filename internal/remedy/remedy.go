@@ -36,7 +36,7 @@ var texts = map[ID]string{
 	CorrectImageLogin: "Correct UserName and Password.",
 	TrustImageCA:      "To trust its CA, put that into a ConfigMap in the VM's namespace and name it in datavolume.cert_config_map." + skipVerification,
 	RenewCertificate:  "Give the source a valid certificate." + skipVerification,
-	OverwriteData:     "To boot it anyway, set OverwriteData.",
+	OverwriteData:     "To boot it anyway, set OverwriteData to true.",
 	AcceptRisks:       "To go ahead anyway, list the ID of each risk in Oem.KubeVirt.AcceptedRisks.",
 	Restart:           "To restart it, set ResetType to GracefulRestart or ForceRestart.",
 	ForceRestart:      "Resume it, or set ResetType to ForceRestart.",

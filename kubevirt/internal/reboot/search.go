@@ -2,6 +2,7 @@ package reboot
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/kubevirt/internal/apply"
@@ -41,11 +42,12 @@ func (f *follower) ejectAndRestart(ctx context.Context, m *model.Machine, boot b
 	if _, err := f.Execute(ctx, m, calls); err != nil {
 		return err
 	}
-	f.Logger.Warn("ejected an ISO that the firmware was about to start unasked", "system", m.EnhancedID(), "namespace", m.Namespace)
+	devices := fmt.Sprint(m.Installation().FindableImages)
+	f.Logger.Warn("ejected the images that the firmware may have started unasked", "system", m.EnhancedID(), "namespace", m.Namespace, "devices", devices)
 	f.Recorder.Record(apply.Event{
 		Namespace: m.Namespace, Name: m.Name, UID: m.VM.UID, At: f.Now(), Reason: "RedfishImageEjected", IsWarning: true,
-		Message: "Ejected the ISO and restarted the VM, because no boot device worked, and UEFI then starts any ISO that it finds. " +
-			"To boot that ISO, insert it into the virtual CD and set a boot override for the CD.",
+		Message: "Ejected the virtual media " + devices + " and restarted the VM, because no boot device worked, and UEFI then starts any image that it finds. " +
+			"To boot an ISO, insert it into the virtual CD and set a boot override for the CD.",
 	})
 	return nil
 }

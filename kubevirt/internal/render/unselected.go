@@ -38,22 +38,22 @@ func unselectedImageCondition(m *model.Machine) redfish.Condition {
 	if m.Override().SelectsVirtualCD() {
 		return redfish.Condition{}
 	}
-	var cause string
+	var state string
 	switch installation := m.Installation(); {
 	case installation.Phase == record.ImageUnselected:
 		return newCondition(redfish.HealthOK, unselectedImage.String(), time.Time{})
 	case installation.Phase == record.InstallationFinished:
-		cause = "The installation from this ISO has ended"
-	case installation.Phase == record.InstallationUnwatched:
-		cause = "Without the serial console log, the installation from this ISO ends with its first VMI"
-	default:
+		state = "The installation from this ISO has ended. "
+	case installation.Phase != record.InstallationUnwatched:
 		return redfish.Condition{}
+	case installation.HasEnded:
+		state = "The installation from this ISO has ended with its first start, because the serial console log cannot be read. "
+	default:
+		state = "The running guest can still boot this ISO. Its installation ends when the VM stops, because the serial console log cannot be read. "
 	}
-	effect := ", so it has left the boot order. "
-	if m.IsImageDetached() {
-		effect += "A new VMI does not get the disc either, because UEFI would start it if no disk boots. "
-	} else if m.AwaitsDetachment() {
-		effect = ", so the disc leaves the drive when this VMI ends. "
+	effect := "The next start does not boot the ISO. "
+	if m.IsImageDetached() || m.AwaitsDetachment() {
+		effect = "The next start does not get the disc, because UEFI would boot the ISO if no disk boots. "
 	}
-	return newCondition(redfish.HealthOK, cause+effect+selectionRemedy, time.Time{})
+	return newCondition(redfish.HealthOK, state+effect+selectionRemedy, time.Time{})
 }
