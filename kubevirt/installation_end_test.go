@@ -77,7 +77,7 @@ func TestDetachedImageReturnsWithoutAnImportWhenItIsSelected(t *testing.T) {
 			f.finishInstallation(t, installer)
 			detached := f.restartGuest(t)
 			require.False(t, hasCDVolume(&detached.VMI.Hardware))
-			require.NotContains(t, fmt.Sprint(f.virtualMedia(t, "node-0", redfish.MediaCd).Status.Conditions), "next start")
+			require.NotContains(t, fmt.Sprint(f.virtualMedia(t, "node-0", redfish.MediaCd).Status.Conditions), "gets the medium")
 
 			f.configure(t, modeltest.BootOverride(redfish.BootOnce, redfish.BootCd))
 			selected := f.restartGuest(t)

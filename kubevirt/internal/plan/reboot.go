@@ -49,12 +49,18 @@ func RecordBoot(m *model.Machine, boot bootlog.Boot) (patch Patch, restart bool)
 		patch.storeCD(m, installation.CD) // the replaced record may have been the evidence that the image is spent
 	}
 	if bootsOneTimeImage {
-		endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
-		// A one-time boot can have a blank disk first. It runs on its VMI's disks, even if the VM has others by now.
-		isSelectedBoot := installation.Target == model.InstallerImage && !known.Continued && !known.HasShownBoot()
-		return patch, endsInstallation || installation.Phase.IsLeftOut() && !isSelectedBoot
+		return patch, isSpentImageBoot(installation, known, boot)
 	}
 	return patch, followsInstaller(boot) && m.MustRestartAtReboot()
+}
+
+// isSpentImageBoot reports whether the firmware has fallen through to an image whose installation has ended, or ends with this
+// boot. known is the VMI's record before the boot.
+func isSpentImageBoot(installation model.Installation, known record.Installation, boot bootlog.Boot) bool {
+	endsInstallation := followsInstaller(boot) && !installation.SurvivesReboot
+	// A one-time boot can have a blank disk first. It runs on its VMI's disks, even if the VM has others by now.
+	isSelectedBoot := installation.Target == model.InstallerImage && !known.Continued && !known.HasShownBoot()
+	return endsInstallation || installation.Phase.IsLeftOut() && !isSelectedBoot
 }
 
 // EjectFoundImages returns the patch for a VMI whose firmware has been silent since a boot entry failed. It is empty unless the
