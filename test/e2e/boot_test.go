@@ -323,8 +323,9 @@ func TestInsertedMediumBootsFirstOnce(t *testing.T) {
 		return b.bootOrders(t) == "root:1 iso:0 kubevirt-redfish-cd:0 default:2"
 	}, "the user's order is back: "+b.bootOrders(t))
 	b.eject(t, b.id())
+	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:0 default:2", b.bootOrders(t), "the empty tray stays while the VM runs")
 	b.reset(t, "ForceOff")
-	require.Equal(t, "root:1 iso:0 kubevirt-redfish-cd:0 default:2", b.bootOrders(t), "the empty tray stays")
+	harness.Eventually(t, func() bool { return b.bootOrders(t) == "root:1 iso:0 default:2" }, "the empty tray leaves")
 }
 
 // This holds even if no device had a boot order.
