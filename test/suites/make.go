@@ -54,9 +54,13 @@ func runMake(ctx context.Context, target string) (bool, error) {
 	command.Stdout = os.Stdout
 	command.Stderr = os.Stderr
 
+	// Ctrl-C can cause make to exit with an error of its own before ctx reports the signal. Stop waits for a signal that is under way.
+	interrupts := make(chan os.Signal, 1)
+	signal.Notify(interrupts, os.Interrupt)
 	err := command.Run()
+	signal.Stop(interrupts)
 	exit, hasFailed := errors.AsType[*exec.ExitError](err)
-	wasSignaled := hasFailed && !exit.Exited() // make can die of Ctrl-C before ctx reports it
+	wasSignaled := len(interrupts) > 0 || hasFailed && !exit.Exited()
 	if wasSignaled || ctx.Err() != nil {
 		return false, errInterrupted
 	}
