@@ -94,8 +94,9 @@ func compare(t *testing.T, release harness.Program, seed uint64) {
 		}
 		response = candidate.take(t, number, next)
 		require.False(t, isRefused(response), "%s accepts step %d, but this build returns %d: %s", harness.Baseline, number, response.Status, response.Text)
-		if next.method != http.MethodGet {
-			requireSameState(t, released, candidate)
+		if next.method != http.MethodGet && requireSameState(t, released, candidate) {
+			t.Logf("the sequence ends with step %d, after which the two are meant to differ", number)
+			return
 		}
 	}
 }
@@ -103,14 +104,19 @@ func compare(t *testing.T, release harness.Program, seed uint64) {
 func isRefused(response harness.Response) bool { return response.Status >= http.StatusMultipleChoices }
 
 // requireSameState allows for the work that goes on while a VM is at rest, such as a hotplug or the restoring of its template.
-func requireSameState(t *testing.T, released, candidate *side) {
+// It accepts a difference that the release notes announce, and then reports that the sides have parted.
+func requireSameState(t *testing.T, released, candidate *side) (haveParted bool) {
 	t.Helper()
 	var want, got state
 	deadline := time.Now().Add(*patience)
 	harness.EventuallyWithin(t, *patience+harness.Timeout, func() bool {
 		want = released.stateAtRest(t)
 		got = candidate.stateAtRest(t)
-		return reflect.DeepEqual(want, got) || time.Now().After(deadline)
+		haveParted = got.hasLostCDOf(want)
+		return reflect.DeepEqual(want, got) || haveParted || time.Now().After(deadline)
 	})
-	require.Equal(t, want, got, "the state differs from that of %s", harness.Baseline)
+	if !haveParted {
+		require.Equal(t, want, got, "the state differs from that of %s", harness.Baseline)
+	}
+	return haveParted
 }

@@ -8,6 +8,7 @@
 //   - A request whose ETag the release refuses is sent to both without one, as a client would try again.
 //   - An import lasts until a step of the sequence finishes it.
 //   - A step begins only when both VMs are at rest.
+//   - A sequence ends early when this build removes the CD's empty drive or a finished installer's volume, as the release notes say.
 //
 // So the sequences have no request that races with a start or a stop, no failing image and no guest that acts by itself.
 // The results of those depend on timing. test/history, test/e2e and the life cycle checker cover them.

@@ -26,6 +26,20 @@ type state struct {
 	// BootedFrom and GuestVolumes are empty unless a guest runs.
 	BootedFrom   string
 	GuestVolumes []string
+	// HasCDVolume is true if the VM's template has the volume of the virtual CD.
+	HasCDVolume bool
+}
+
+// hasLostCDOf reports whether this build has removed the empty drive or a finished installer's volume, both of which the release keeps.
+func (s state) hasLostCDOf(released state) bool {
+	if s.Power != released.Power || s.CD != released.CD {
+		return false
+	}
+	if !s.CD.Inserted {
+		return len(s.Boot.Order) == len(released.Boot.Order)-1
+	}
+	isSpent := s.Boot.Mode == "UEFI" && !slices.Contains(released.NextBoot, markers.CdDisk)
+	return isSpent && released.HasCDVolume && !s.HasCDVolume
 }
 
 type bootSettings struct {
@@ -60,6 +74,7 @@ func (s *side) stateAtRest(t *testing.T) state {
 		Power: o.system.PowerState, Boot: o.system.Boot, CD: o.cd, USB: o.usb,
 		RunStrategy: lastingRunStrategy(o.vm), NextBoot: bootOrder(o.vm.Spec.Template.Spec.Domain.Devices),
 	}
+	current.HasCDVolume = slices.ContainsFunc(o.vm.Spec.Template.Spec.Volumes, func(v virtv1.Volume) bool { return v.Name == markers.CdDisk })
 	if o.vmi != nil {
 		s.guests[o.vmi.UID] = true
 		current.BootedFrom = o.vmi.Annotations[guest.KeyBootedFrom]
