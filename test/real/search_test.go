@@ -99,15 +99,27 @@ func testSearch(t *testing.T, c *cluster) {
 	t.Run("a network boot", func(t *testing.T) {
 		t.Parallel()
 		v := prepare(t, "Cd")
-		kubectl(t, "-n", v.namespace, "patch", "vm", v.name, "--type=json", "-p", `[
-			{"op":"add","path":"/spec/template/spec/domain/devices/disks/0/bootOrder","value":1},
-			{"op":"add","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder","value":2}]`)
+		v.putInterfaceBehindDisk()
 		v.resetUntil("On", "On")
 		first := v.vmi().UID
 		await(t, "the network boot", v.bootLog, func(log []string) bool { return len(log) > 0 || !v.cd().Inserted })
 		require.True(t, v.cd().Inserted)
 		require.Equal(t, first, v.vmi().UID)
 		require.Regexp(t, `starting Boot\w+ "UEFI PXEv4`, strings.Join(v.serialLogs(), ""))
+	})
+	t.Run("a wait for a boot server", func(t *testing.T) { // the firmware is silent for much longer than the server waits
+		t.Parallel()
+		v := prepare(t, "Cd")
+		v.putInterfaceBehindDisk()
+		kubectl(t, "-n", v.namespace, "patch", "vm", v.name, "--type=json", "-p",
+			`[{"op":"remove","path":"/spec/template/spec/domain/devices/interfaces/0/dhcpOptions"}]`)
+		v.resetUntil("On", "On")
+		first := v.vmi().UID
+		await(t, "the end of the first network entry", v.serialLogs, func(logs []string) bool {
+			return len(logs) > 1 && strings.Contains(logs[len(logs)-1], "UEFI PXEv4") || !v.cd().Inserted
+		})
+		require.True(t, v.cd().Inserted)
+		require.Equal(t, first, v.vmi().UID)
 	})
 	for _, device := range []string{"Cd", "USBStick"} {
 		t.Run(device, func(t *testing.T) {
@@ -120,4 +132,11 @@ func testSearch(t *testing.T, c *cluster) {
 			await(t, "the firmware to give up", v.lastConsole, nothingToBoot.MatchString)
 		})
 	}
+}
+
+func (v *vm) putInterfaceBehindDisk() {
+	v.t.Helper()
+	kubectl(v.t, "-n", v.namespace, "patch", "vm", v.name, "--type=json", "-p", `[
+		{"op":"add","path":"/spec/template/spec/domain/devices/disks/0/bootOrder","value":1},
+		{"op":"add","path":"/spec/template/spec/domain/devices/interfaces/0/bootOrder","value":2}]`)
 }
