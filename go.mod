@@ -36,7 +36,7 @@ require (
 	k8s.io/utils v0.0.0-20261209134722-0fdc4ec4e9cd
 	kubevirt.io/api v1.10.0
 	kubevirt.io/client-go v1.10.0
-	kubevirt.io/containerized-data-importer-api v1.66.0
+	kubevirt.io/containerized-data-importer-api v1.66.1
 	sigs.k8s.io/controller-runtime v0.25.3
 	sigs.k8s.io/json v0.0.0-20260909141634-11ed52e25bc5
 	sigs.k8s.io/kustomize/api v0.21.3

@@ -8,8 +8,8 @@ tool (
 )
 
 require (
-	github.com/fluxcd/cli-utils v1.5.0
-	k8s.io/apimachinery v0.37.3
+	github.com/fluxcd/cli-utils v1.5.1
+	k8s.io/apimachinery v0.37.4
 )
 
 require (
@@ -104,8 +104,8 @@ require (
 	go.opentelemetry.io/proto/otlp v1.11.0 // indirect
 	go.yaml.in/yaml/v2 v2.4.4 // indirect
 	go.yaml.in/yaml/v3 v3.0.5 // indirect
-	golang.org/x/crypto v0.59.0 // indirect
-	golang.org/x/net v0.63.0 // indirect
+	golang.org/x/crypto v0.60.0 // indirect
+	golang.org/x/net v0.64.0 // indirect
 	golang.org/x/oauth2 v0.38.0 // indirect
 	golang.org/x/sync v0.25.0 // indirect
 	golang.org/x/sys v0.50.0 // indirect
