@@ -13,15 +13,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
 )
 
-const (
-	kubernetesVersion = "v1.34.4"
-	maxCachedBuilds   = 4 // about 320 MB each
-)
+const maxCachedBuilds = 6 // about 320 MB each
 
 // binaries is a directory of built programs.
 type binaries string
@@ -38,18 +36,27 @@ type Built struct {
 
 // target is one go build invocation, for programs that share a version.
 type target struct {
-	release  releaseInfo
-	ldflags  string
-	packages []string
+	workspace string
+	buildTags string
+	ldflags   string
+	packages  []string
 }
 
-// targetsOf builds Kubernetes in the same way for every release, so that it is compiled only once.
+// targetsOf builds a version of Kubernetes in the same way for every release, so that it is compiled only once.
 func targetsOf(r Release) []target {
-	kubeVirtFlags := versionLDFlags(r.version(), "", "kubevirt.io/client-go/version")
-	kubernetesFlags := versionLDFlags(kubernetesVersion, " -X %[1]s.gitMajor=1 -X %[1]s.gitMinor=34", "k8s.io/component-base/version", "k8s.io/client-go/pkg/version")
+	kubeVirt, kubernetes := releases[r], releases[r].kubernetes
 	return []target{
-		{releases[r], kubeVirtFlags, []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise", "./cmd/tcpproxy"}},
-		{releases[DefaultRelease], kubernetesFlags, []string{"./cmd/controlplane"}},
+		{
+			workspace: kubeVirt.workspace, buildTags: kubeVirt.buildTags,
+			ldflags:  versionLDFlags(kubeVirt.version, "", "kubevirt.io/client-go/version"),
+			packages: []string{"./cmd/kvgen", "./cmd/virt", "./cmd/fakenode", "./cmd/supervise", "./cmd/tcpproxy"},
+		},
+		{
+			workspace: kubernetes.workspace,
+			ldflags: versionLDFlags(fmt.Sprintf("v1.%d.%d", kubernetes.minor, kubernetes.patch),
+				" -X %[1]s.gitMajor=1 -X %[1]s.gitMinor="+strconv.Itoa(kubernetes.minor), "k8s.io/component-base/version", "k8s.io/client-go/pkg/version"),
+			packages: []string{"./cmd/controlplane"},
+		},
 	}
 }
 
@@ -120,10 +127,10 @@ func compile(ctx context.Context, source, cache, dir string, targets []target, p
 	}
 	var cpu time.Duration
 	for _, t := range targets {
-		args := append([]string{"build", "-buildvcs=false", "-mod=readonly", "-trimpath", "-tags", t.release.buildTags, "-ldflags", t.ldflags, "-o", unfinished + "/"}, t.packages...)
+		args := append([]string{"build", "-buildvcs=false", "-mod=readonly", "-trimpath", "-tags", t.buildTags, "-ldflags", t.ldflags, "-o", unfinished + "/"}, t.packages...)
 		cmd := exec.CommandContext(ctx, "go", args...)
 		cmd.Dir, cmd.Stdout, cmd.Stderr = source, progress, progress
-		cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK="+filepath.Join(source, t.release.workspace))
+		cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK="+filepath.Join(source, t.workspace))
 		err := cmd.Run()
 		cpu += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 		if err != nil {

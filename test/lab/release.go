@@ -15,6 +15,8 @@ const DefaultRelease Release = "1.9"
 // releaseInfo says how to build and configure a release.
 type releaseInfo struct {
 	version string
+	// kubernetes is the version of the control plane.
+	kubernetes kubernetesRelease
 	// workspace is the file in the programs module that selects the version.
 	workspace string
 	buildTags string
@@ -22,9 +24,21 @@ type releaseInfo struct {
 	hasDefaultGates bool
 }
 
+// kubernetesRelease is a version of Kubernetes, with the file in the programs module that selects it.
+type kubernetesRelease struct {
+	minor, patch int
+	workspace    string
+}
+
+var (
+	kubernetes134 = kubernetesRelease{minor: 34, patch: 4, workspace: "go.work"}
+	kubernetes136 = kubernetesRelease{minor: 36, patch: 8, workspace: "kubevirt-1.10.work"}
+)
+
 var releases = map[Release]releaseInfo{
-	DefaultRelease: {version: "v1.9.0", workspace: "go.work", hasDefaultGates: true},
-	"1.8":          {version: "v1.8.4", workspace: "kubevirt-1.8.work", buildTags: "kubevirt1.8"},
+	"1.8":          {version: "v1.8.4", kubernetes: kubernetes134, workspace: "kubevirt-1.8.work", buildTags: "kubevirt1.8"},
+	DefaultRelease: {version: "v1.9.0", kubernetes: kubernetes134, workspace: "go.work", hasDefaultGates: true},
+	"1.10":         {version: "v1.10.0", kubernetes: kubernetes136, workspace: "kubevirt-1.10.work", hasDefaultGates: true},
 }
 
 func (r Release) validate() error {

@@ -55,7 +55,7 @@ func (b *buildFlags) add(fs *flag.FlagSet) error {
 	cache, err := lab.DefaultCache()
 	fs.StringVar(&b.source, "programs", "programs", "directory of the programs module")
 	fs.StringVar(&b.cache, "cache", cache, "directory for cached builds")
-	fs.StringVar(&b.release, "kubevirt", cmp.Or(os.Getenv("LAB_KUBEVIRT"), string(lab.DefaultRelease)), "release of KubeVirt, 1.9 or 1.8; $LAB_KUBEVIRT sets the default")
+	fs.StringVar(&b.release, "kubevirt", cmp.Or(os.Getenv("LAB_KUBEVIRT"), string(lab.DefaultRelease)), "release of KubeVirt, 1.8, 1.9 or 1.10; $LAB_KUBEVIRT sets the default")
 	return err
 }
 
