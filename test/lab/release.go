@@ -38,7 +38,7 @@ var (
 var releases = map[Release]releaseInfo{
 	"1.8":          {version: "v1.8.4", kubernetes: kubernetes134, workspace: "kubevirt-1.8.work", buildTags: "kubevirt1.8"},
 	DefaultRelease: {version: "v1.9.0", kubernetes: kubernetes134, workspace: "go.work", hasDefaultGates: true},
-	"1.10":         {version: "v1.10.0", kubernetes: kubernetes136, workspace: "kubevirt-1.10.work", hasDefaultGates: true},
+	"1.10":         {version: "v1.10.0", kubernetes: kubernetes136, workspace: "kubevirt-1.10.work", buildTags: "kubevirt1.10", hasDefaultGates: true},
 }
 
 func (r Release) validate() error {

@@ -78,7 +78,7 @@ func roles() []any {
 	var out []any
 	add(&out, rbac.GetAllCluster())
 	add(&out, rbac.GetAllApiServer(namespace))
-	add(&out, rbac.GetAllController(namespace, true))
+	add(&out, controllerRoles())
 	add(&out, rbac.GetAllHandler(namespace))
 	return out
 }
