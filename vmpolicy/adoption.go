@@ -7,17 +7,20 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bootorder"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // AdoptedTemplate returns a copy of the part of an unmanaged VM's template that adoption hands to the controller. It
-// omits what stays with others: the BMC's fields, media, hotplugged volumes and the user's pod anti-affinity.
+// omits what stays with others: the BMC's fields, media, hotplugged volumes, the user's pod anti-affinity and
+// Harvester's node requirements.
 func AdoptedTemplate(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachineInstanceTemplateSpec {
 	t := vm.Spec.Template.DeepCopy()
 	t.ObjectMeta = metav1.ObjectMeta{Labels: t.ObjectMeta.Labels, Annotations: t.ObjectMeta.Annotations}
@@ -30,6 +33,11 @@ func AdoptedTemplate(vm *kubevirtv1.VirtualMachine) *kubevirtv1.VirtualMachineIn
 	if spec.Affinity != nil {
 		spec.Affinity.PodAntiAffinity = nil
 	}
+	stripRequirements(spec, func(r corev1.NodeSelectorRequirement) bool {
+		// Without dedicated CPUs, only the user can have asked for a CPU manager.
+		isUsers := kube.IsCPUManagerLabel(r.Key) && !ptr.Deref(spec.Domain.CPU, kubevirtv1.CPU{}).DedicatedCPUPlacement
+		return isHarvesterRequirement(r) && !isUsers
+	})
 	return t
 }
 

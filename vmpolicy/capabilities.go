@@ -5,6 +5,7 @@ import (
 
 	storagev1 "k8s.io/api/storage/v1"
 	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/kube"
@@ -18,28 +19,36 @@ type Capabilities struct {
 	EmptyTray bool
 	// PersistentEFI keeps EFI boot entries across restarts.
 	PersistentEFI bool
-	// QualifiedNetworks names each NetworkAttachmentDefinition with its namespace. Harvester looks for any other in "default".
-	QualifiedNetworks bool
+	// Harvester looks for a NetworkAttachmentDefinition without a namespace in "default", and refuses a new VM that has a
+	// requirement on the CPU manager's label.
+	Harvester bool
 }
 
-// CapabilitiesOf detects a cluster's capabilities. Both feature gates default to on since KubeVirt 1.9
-// (pkg/virt-config/featuregate). An unparsable version counts as older.
+// CapabilitiesOf detects a cluster's capabilities.
 func CapabilitiesOf(k *kubevirtv1.KubeVirt, classes []storagev1.StorageClass) Capabilities {
-	var listed, disabled []string
-	if d := k.Spec.Configuration.DeveloperConfiguration; d != nil {
-		listed, disabled = d.FeatureGates, d.DisabledFeatureGates
-	}
-	v, err := version.ParseGeneric(k.Status.ObservedKubeVirtVersion)
-	beta := err == nil && v.AtLeast(version.MajorMinor(1, 9))
-	enabled := func(gate string) bool {
-		return slices.Contains(listed, gate) || beta && !slices.Contains(disabled, gate)
-	}
+	hasOlderHotplug := slices.Contains(developerConfig(k).FeatureGates, "HotplugVolumes")
 	return Capabilities{
-		RebootPolicy:      enabled("RebootPolicy"),
-		EmptyTray:         enabled("DeclarativeHotplugVolumes") && !slices.Contains(listed, "HotplugVolumes"),
-		PersistentEFI:     StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
-		QualifiedNetworks: kube.IsHarvester(classes),
+		RebootPolicy:  HasGate(k, "RebootPolicy"),
+		EmptyTray:     HasGate(k, "DeclarativeHotplugVolumes") && !hasOlderHotplug,
+		PersistentEFI: StorageClass(classes, k.Spec.Configuration.VMStateStorageClass) != nil,
+		Harvester:     kube.IsHarvester(classes),
 	}
+}
+
+// HasGate reports whether a beta feature gate is on, which is the default since KubeVirt 1.9 (pkg/virt-config/featuregate).
+func HasGate(k *kubevirtv1.KubeVirt, gate string) bool {
+	config := developerConfig(k)
+	return slices.Contains(config.FeatureGates, gate) || IsKubeVirtAtLeast(k, 9) && !slices.Contains(config.DisabledFeatureGates, gate)
+}
+
+// IsKubeVirtAtLeast reports whether the deployed version is 1.minor or later. One that cannot be parsed counts as older.
+func IsKubeVirtAtLeast(k *kubevirtv1.KubeVirt, minor uint) bool {
+	v, err := version.ParseGeneric(k.Status.ObservedKubeVirtVersion)
+	return err == nil && v.AtLeast(version.MajorMinor(1, minor))
+}
+
+func developerConfig(k *kubevirtv1.KubeVirt) kubevirtv1.DeveloperConfiguration {
+	return ptr.Deref(k.Spec.Configuration.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 }
 
 // StorageClass returns the named class, or the default for VMs if name is empty. It returns nil if there is none.

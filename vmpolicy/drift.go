@@ -40,6 +40,7 @@ func Drift(want, have *kubevirtv1.VirtualMachine) []Operation {
 	if last.Firmware != "" && last.Firmware != next.Firmware {
 		p.add("/spec/template/spec/domain/firmware/bootloader", nextBootloader(want, have))
 	}
+	p = withoutCopies(want, have, p)
 	return p.guarded(have)
 }
 

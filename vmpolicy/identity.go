@@ -38,7 +38,7 @@ func IdentityChanges(want, have *kubevirtv1.VirtualMachine) (changes []string) {
 }
 
 func applyDrift(vm *kubevirtv1.VirtualMachine, drift []Operation) (*kubevirtv1.VirtualMachine, error) {
-	drift = slices.DeleteFunc(drift, func(o Operation) bool { return o.Op == "test" })
+	drift = slices.DeleteFunc(slices.Clone(drift), func(o Operation) bool { return o.Op == "test" })
 	text, err := decode[jsonpatch.Patch](toJSON(drift)).Apply([]byte(toJSON(vm)))
 	return new(decode[kubevirtv1.VirtualMachine](string(text))), err
 }

@@ -11,7 +11,7 @@ import (
 
 func TestNamespaceOfANetworkIsAddedWithoutRestartOrDrift(t *testing.T) {
 	plane := newPlane(t, "{networks: [{name: machines, networkAttachmentDefinition: machines}]}")
-	harvester := vmpolicy.Capabilities{QualifiedNetworks: true}
+	harvester := vmpolicy.Capabilities{Harvester: true}
 	short, err := vmpolicy.Machine(plane, 0, vmpolicy.Capabilities{})
 	require.NoError(t, err)
 	qualified, err := vmpolicy.Machine(plane, 0, harvester)

@@ -63,8 +63,9 @@ func Machine(plane *v1alpha1.VirtualizedControlPlane, index int, caps Capabiliti
 		Spec: kubevirtv1.VirtualMachineSpec{RunStrategy: &strategy, Template: template},
 	}
 	recordApplied(vm)
-	if caps.QualifiedNetworks { // outside the revision, because both spellings mean the same
+	if caps.Harvester { // outside the revision, because the VM means the same there
 		qualifyNetworks(vm)
+		stripRequirements(&template.Spec, isCPUManagerRequirement)
 	}
 	if !optsOutOfDescheduler(&template.ObjectMeta) { // one of the Defaults, so it must stay out of the revision
 		metav1.SetMetaDataAnnotation(&template.ObjectMeta, preferNoEviction, "true")

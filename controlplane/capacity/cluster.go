@@ -1,13 +1,12 @@
 package capacity
 
 import (
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // Cluster is a snapshot of the nodes and of what takes room on them. Add all nodes before the first pod. Once it is complete,
@@ -19,6 +18,8 @@ type Cluster struct {
 	members map[types.NamespacedName][]*Pod
 	// volumes holds the node affinity of bound claims. Most have none.
 	volumes map[types.NamespacedName]*corev1.NodeSelector
+	// hasInjector is true if a pod of [InjectorName] runs.
+	hasInjector bool
 }
 
 type node struct {
@@ -55,6 +56,7 @@ func (c *Cluster) AddPod(p *corev1.Pod) {
 	if n == nil || IsFinished(p) {
 		return
 	}
+	c.hasInjector = c.hasInjector || isInjector(p)
 	pod := newPod(p)
 	for name, amount := range pod.Requests {
 		n.free[name] -= amount
@@ -95,21 +97,15 @@ func (c *Cluster) PodOf(m Member) *Pod {
 	return nil
 }
 
-// Free returns the room on a node for a member's pod. That includes the room of its control plane's present pods.
-func (c *Cluster) Free(node string, p *Pod) Amounts {
-	free := c.byName[node].free
-	if p.preempts {
-		free = c.byName[node].freeAfterPreemption(p.priority)
+// Correct returns a member's next pod with all that its real pod requests beyond present, the prediction of that one. So it
+// counts the sidecars and devices that webhooks add. Without a real pod, it returns a copy.
+func (c *Cluster) Correct(next, present *Pod) *Pod {
+	pod, actual := *next, c.PodOf(next.Member)
+	if actual == nil {
+		return &pod
 	}
-	for _, existing := range c.members[p.Plane] {
-		if existing.Node == node {
-			free = free.Plus(1, existing.Requests)
-		}
-	}
-	return free
-}
-
-// HasCordonedNode also counts the taints with which drains mark a node.
-func (c *Cluster) HasCordonedNode() bool {
-	return slices.ContainsFunc(c.nodes, func(n *node) bool { return quorum.IsDraining(n.Node) })
+	beyond := actual.Requests.Plus(-1, present.Requests)
+	maps.DeleteFunc(beyond, func(_ corev1.ResourceName, amount int64) bool { return amount <= 0 })
+	pod.Requests = pod.Requests.Plus(1, beyond)
+	return &pod
 }

@@ -3,13 +3,10 @@ package capacity
 import (
 	"cmp"
 	"maps"
-	"slices"
-	"strconv"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	podresource "k8s.io/component-helpers/resource"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -17,74 +14,132 @@ import (
 )
 
 const (
-	cpu    = corev1.ResourceCPU
-	memory = corev1.ResourceMemory
-
-	kvm corev1.ResourceName = "devices.kubevirt.io/kvm"
-
 	launcherApp = "virt-launcher"
+	// olderCPUManagerLabel is what KubeVirt selects before 1.8.
+	olderCPUManagerLabel = "cpumanager"
 )
 
-// Resources are those of a pod or a container.
-type Resources struct{ Requests, Limits Amounts }
-
-// ResourcesOf returns the resources of a pod that exists.
-func ResourcesOf(p *corev1.Pod) Resources {
-	var options podresource.PodResourcesOptions
-	return Resources{AmountsOf(podresource.PodRequests(p, options)), AmountsOf(podresource.PodLimits(p, options))}
-}
-
-// Usage returns a pod's resources under every name that a ResourceQuota can use.
-func (r Resources) Usage() Amounts {
-	usage := Amounts{corev1.ResourcePods: 1, "count/pods": 1}
-	for name, amount := range r.Requests {
-		usage[name], usage["requests."+name] = amount, amount
-	}
-	for name, amount := range r.Limits {
-		usage["limits."+name] = amount
-	}
-	return usage
-}
-
-// Launcher predicts the pod in which KubeVirt runs a member.
+// Launcher predicts the pod in which KubeVirt runs a member. It follows pkg/virt-controller/services and pkg/defaults of
+// KubeVirt 1.8 to 1.10, and a test on the lab compares it with the pods of each. [Launcher.Unknown] says what it leaves out.
 type Launcher struct {
 	// NetworkDevices has the node resource of each network that consumes one.
 	NetworkDevices []corev1.ResourceName
 	// Quotas are those of the namespace. They affect only the limits.
 	Quotas []corev1.ResourceQuota
 
+	// member has the labels of the pod and the annotations of the VMI.
 	member   metav1.ObjectMeta
 	spec     *kubevirtv1.VirtualMachineInstanceSpec
-	kubeVirt *kubevirtv1.KubeVirtConfiguration
+	kubeVirt *kubevirtv1.KubeVirt
 }
 
 // LauncherOfVM is for the next start of a VM, which must have a template.
-func LauncherOfVM(vm *kubevirtv1.VirtualMachine, config *kubevirtv1.KubeVirtConfiguration) Launcher {
-	podLabels := labels.Merge(vm.Spec.Template.ObjectMeta.Labels, vmpolicy.LauncherLabels(vm.Labels[vmpolicy.ClusterLabel]))
-	return Launcher{member: metav1.ObjectMeta{Namespace: vm.Namespace, Name: vm.Name, Labels: podLabels}, spec: &vm.Spec.Template.Spec, kubeVirt: config}
+func LauncherOfVM(vm *kubevirtv1.VirtualMachine, kubeVirt *kubevirtv1.KubeVirt) Launcher {
+	template := vm.Spec.Template
+	member := metav1.ObjectMeta{
+		Namespace: vm.Namespace, Name: vm.Name, Annotations: template.ObjectMeta.Annotations,
+		Labels: labels.Merge(template.ObjectMeta.Labels, vmpolicy.LauncherLabels(vm.Labels[vmpolicy.ClusterLabel])),
+	}
+	return Launcher{member: member, spec: &template.Spec, kubeVirt: kubeVirt}
 }
 
-// WithSpec returns the launcher of the same member with another spec, such as that of its VMI.
-func (l Launcher) WithSpec(spec *kubevirtv1.VirtualMachineInstanceSpec) Launcher {
-	l.spec = spec
+// OfVMI returns the launcher of the same member's VMI, which may be from an earlier template.
+func (l Launcher) OfVMI(vmi *kubevirtv1.VirtualMachineInstance) Launcher {
+	l.spec, l.member.Annotations = &vmi.Spec, vmi.Annotations
 	return l
 }
 
 // Pod returns the pod.
 func (l Launcher) Pod() *Pod {
-	addedByKubeVirt := labels.Merge(l.developerConfig().NodeSelectors, labels.Set{kubevirtv1.NodeSchedulable: "true"})
-	if l.spec.Architecture != "" {
-		addedByKubeVirt[corev1.LabelArchStable] = l.spec.Architecture
-	}
 	p := newPod(&corev1.Pod{ObjectMeta: l.member, Spec: corev1.PodSpec{
-		NodeSelector: labels.Merge(l.spec.NodeSelector, addedByKubeVirt), Affinity: l.spec.Affinity,
+		NodeSelector: l.NodeSelector(), Affinity: l.Affinity(),
 		Tolerations: l.spec.Tolerations, TopologySpreadConstraints: l.spec.TopologySpreadConstraints,
 	}})
 	p.VM = l.member.Name
 	p.Requests = p.Requests.Plus(1, l.Resources().Requests)
-	p.needsCPUManager = l.hasDedicatedCPUs()
 	p.Claims = claimsOf(l.spec)
 	return p
+}
+
+// NodeSelector returns that of the pod.
+func (l Launcher) NodeSelector() map[string]string {
+	selector := map[string]string{kubevirtv1.NodeSchedulable: "true"}
+	if architecture := l.architecture(); architecture != "" {
+		selector[corev1.LabelArchStable] = architecture
+	}
+	maps.Copy(selector, l.developerConfig().NodeSelectors)
+	maps.Copy(selector, l.spec.NodeSelector)
+	selector[kubevirtv1.SupportedMachineTypeLabel+l.machineType()] = "true"
+	if model := l.cpuModel(); model != kubevirtv1.CPUModeHostModel && model != kubevirtv1.CPUModeHostPassthrough {
+		selector[kubevirtv1.CPUModelLabel+model] = "true"
+	}
+	if l.cpu().DedicatedCPUPlacement {
+		selector[l.cpuManagerLabel()] = "true"
+	}
+	return selector
+}
+
+// Affinity returns that of the pod. With the CPU model of its host, a guest must stay off nodes whose model is obsolete.
+func (l Launcher) Affinity() *corev1.Affinity {
+	if l.cpuModel() != kubevirtv1.CPUModeHostModel {
+		return l.spec.Affinity
+	}
+	affinity := cmp.Or(l.spec.Affinity.DeepCopy(), &corev1.Affinity{})
+	nodes := cmp.Or(affinity.NodeAffinity, &corev1.NodeAffinity{})
+	required := cmp.Or(nodes.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}})
+	notObsolete := corev1.NodeSelectorRequirement{Key: kubevirtv1.NodeHostModelIsObsoleteLabel, Operator: corev1.NodeSelectorOpDoesNotExist}
+	for i := range required.NodeSelectorTerms {
+		term := &required.NodeSelectorTerms[i]
+		term.MatchExpressions = append(term.MatchExpressions, notObsolete)
+	}
+	affinity.NodeAffinity, nodes.RequiredDuringSchedulingIgnoredDuringExecution = nodes, required
+	return affinity
+}
+
+// cpuManagerLabel is the older one if the version is unknown, because the nodes of later versions have both.
+func (l Launcher) cpuManagerLabel() string {
+	if vmpolicy.IsKubeVirtAtLeast(l.kubeVirt, 8) {
+		return kubevirtv1.CPUManager
+	}
+	return olderCPUManagerLabel
+}
+
+func (l Launcher) architecture() string {
+	return cmp.Or(l.spec.Architecture, l.kubeVirt.Status.DefaultArchitecture)
+}
+
+func (l Launcher) machineType() string {
+	perArchitecture := ptr.Deref(l.config().ArchitectureConfiguration, kubevirtv1.ArchConfiguration{})
+	configured, builtIn := perArchitecture.Amd64, "q35"
+	switch l.architecture() {
+	case "arm64":
+		configured, builtIn = perArchitecture.Arm64, "virt"
+	case "s390x":
+		configured, builtIn = perArchitecture.S390x, "s390-ccw-virtio"
+	}
+	return cmp.Or(
+		ptr.Deref(l.spec.Domain.Machine, kubevirtv1.Machine{}).Type,
+		l.config().MachineType, //nolint:staticcheck // KubeVirt still prefers it
+		ptr.Deref(configured, kubevirtv1.ArchSpecificConfiguration{}).MachineType,
+		builtIn)
+}
+
+func (l Launcher) cpuModel() string {
+	if l.architecture() == "arm64" {
+		return cmp.Or(l.cpu().Model, kubevirtv1.CPUModeHostPassthrough)
+	}
+	return cmp.Or(l.cpu().Model, l.config().CPUModel, kubevirtv1.CPUModeHostModel)
+}
+
+// Cores returns the number of vCPUs.
+func (l Launcher) Cores() int64 { return int64(vmpolicy.GuestCPUs(&l.spec.Domain)) }
+
+func (l Launcher) cpu() kubevirtv1.CPU { return ptr.Deref(l.spec.Domain.CPU, kubevirtv1.CPU{}) }
+
+func (l Launcher) config() *kubevirtv1.KubeVirtConfiguration { return &l.kubeVirt.Spec.Configuration }
+
+func (l Launcher) developerConfig() kubevirtv1.DeveloperConfiguration {
+	return ptr.Deref(l.config().DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 }
 
 // NextClaims returns the claims with which a VM starts next. Only its VMI, which may be nil, names that of its persistent state.
@@ -105,103 +160,4 @@ func claimsOf(spec *kubevirtv1.VirtualMachineInstanceSpec) (claims []string) {
 		}
 	}
 	return claims
-}
-
-// Resources returns those of the whole pod, without sidecars.
-func (l Launcher) Resources() Resources {
-	compute, log := l.Compute(), l.consoleLog()
-	return Resources{compute.Requests.Plus(1, log.Requests), compute.Limits.Plus(1, log.Limits)}
-}
-
-// consoleLog returns the resources of the container that logs the serial console, if there is one.
-func (l Launcher) consoleLog() Resources {
-	options := ptr.Deref(l.kubeVirt.VirtualMachineOptions, kubevirtv1.VirtualMachineOptions{})
-	if !ptr.Deref(l.spec.Domain.Devices.LogSerialConsole, options.DisableSerialConsoleLog == nil) {
-		return Resources{}
-	}
-	log := Resources{Amounts{cpu: 5, memory: 35e6}, Amounts{cpu: 15, memory: 60e6}}
-	if l.hasDedicatedCPUs() {
-		log.Requests = log.Limits
-	}
-	return log
-}
-
-// Compute returns the resources of the compute container in KubeVirt 1.9 (pkg/virt-controller/services/renderresources.go).
-func (l Launcher) Compute() Resources {
-	domain, config := &l.spec.Domain, l.developerConfig()
-	guest := ptr.Deref(domain.Memory, kubevirtv1.Memory{})
-	size := cmp.Or(guest.Guest, domain.Resources.Requests.Memory()).Value()
-	r := Resources{AmountsOf(domain.Resources.Requests), AmountsOf(domain.Resources.Limits)}
-	r.Requests[cpu] = cmp.Or(r.Requests[cpu], r.Limits[cpu], 1000*l.Cores()/int64(cmp.Or(config.CPUAllocationRatio, 10)))
-	r.Requests[memory] = cmp.Or(r.Requests[memory], size*100/int64(cmp.Or(config.MemoryOvercommit, 100)))
-	if guest.Hugepages != nil {
-		r.Requests[corev1.ResourceName(corev1.ResourceHugePagesPrefix+guest.Hugepages.PageSize)] = size
-		r.Requests[memory] = 0
-	}
-	r.Requests[memory] += l.overhead()
-	if r.Limits[memory] > 0 {
-		r.Limits[memory] += l.overhead()
-	}
-	if l.hasDedicatedCPUs() {
-		r.Requests[cpu] = 1000 * l.Cores()
-		r.Limits = maps.Clone(r.Requests)
-	}
-	// KubeVirt adds the limits that a quota requires.
-	for name, limit := range (Amounts{cpu: 1000 * l.Cores(), memory: 2 * r.Requests[memory]}) {
-		if slices.ContainsFunc(l.Quotas, func(q corev1.ResourceQuota) bool { _, has := q.Spec.Hard["limits."+name]; return has }) {
-			r.Limits[name] = cmp.Or(r.Limits[name], limit)
-		}
-	}
-	for _, device := range l.devices() {
-		r.Requests[device]++
-	}
-	return r
-}
-
-func (l Launcher) devices() []corev1.ResourceName {
-	all := slices.Clone(l.NetworkDevices)
-	if !l.developerConfig().UseEmulation {
-		all = append(all, kvm)
-	}
-	for _, gpu := range l.spec.Domain.Devices.GPUs {
-		all = append(all, corev1.ResourceName(gpu.DeviceName))
-	}
-	for _, device := range l.spec.Domain.Devices.HostDevices {
-		all = append(all, corev1.ResourceName(device.DeviceName))
-	}
-	return slices.DeleteFunc(all, func(name corev1.ResourceName) bool { return name == "" }) // it comes from a ResourceClaim
-}
-
-// overhead returns a launcher's memory overhead in bytes (KubeVirt's pkg/hypervisor/kvm).
-func (l Launcher) overhead() int64 {
-	mebibytes := 260 + 8*l.Cores() // launcher processes, an I/O thread, video memory
-	if l.spec.Architecture == "arm64" {
-		mebibytes += 128
-	}
-	if slices.ContainsFunc(l.spec.Domain.Devices.Interfaces, func(i kubevirtv1.Interface) bool { return i.SRIOV != nil }) {
-		mebibytes += 1024
-	}
-	if l.spec.ReadinessProbe != nil && l.spec.ReadinessProbe.Exec != nil {
-		mebibytes += 110
-	}
-	if l.hasDedicatedCPUs() {
-		mebibytes += 100
-	}
-	ratio, _ := strconv.ParseFloat(ptr.Deref(l.kubeVirt.AdditionalGuestMemoryOverheadRatio, ""), 64)
-	pageTables := l.spec.Domain.Resources.Requests.Memory().Value() / 512 // zero if only memory.guest is set
-	return int64(float64(mebibytes*mebibyte+pageTables) * max(ratio, 1))
-}
-
-// Cores returns the number of vCPUs.
-func (l Launcher) Cores() int64 {
-	c := ptr.Deref(l.spec.Domain.CPU, kubevirtv1.CPU{})
-	return int64(max(c.Sockets, 1)) * int64(max(c.Cores, 1)) * int64(max(c.Threads, 1))
-}
-
-func (l Launcher) hasDedicatedCPUs() bool {
-	return l.spec.Domain.CPU != nil && l.spec.Domain.CPU.DedicatedCPUPlacement
-}
-
-func (l Launcher) developerConfig() kubevirtv1.DeveloperConfiguration {
-	return ptr.Deref(l.kubeVirt.DeveloperConfiguration, kubevirtv1.DeveloperConfiguration{})
 }

@@ -1,18 +1,16 @@
 package capacity
 
 import (
-	"math"
 	"slices"
+	"strings"
 
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
-	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
@@ -35,20 +33,18 @@ type Pod struct {
 	// Excludes, if set, returns a further reason why the pod cannot run on a node, or "".
 	Excludes func(*corev1.Node) string
 
-	namespace       string
-	nodeSelector    map[string]string
-	affinity        nodeaffinity.RequiredNodeAffinity
-	tolerations     []corev1.Toleration
-	separations     []separation
-	needsCPUManager bool
-	priority        int32
-	preempts        bool
+	namespace    string
+	nodeSelector map[string]string
+	placement    hostnode.Placement
+	separations  []separation
+	priority     int32
+	preempts     bool
 }
 
 func newPod(p *corev1.Pod) *Pod {
 	pod := &Pod{
 		Node: p.Spec.NodeName, Requests: ResourcesOf(p).Requests,
-		namespace: p.Namespace, nodeSelector: p.Spec.NodeSelector, affinity: nodeaffinity.GetRequiredNodeAffinity(p), tolerations: p.Spec.Tolerations,
+		namespace: p.Namespace, nodeSelector: p.Spec.NodeSelector, placement: hostnode.PlacementOf(p),
 		priority: ptr.Deref(p.Spec.Priority, 0), preempts: ptr.Deref(p.Spec.PreemptionPolicy, "") == corev1.PreemptLowerPriority,
 	}
 	pod.Requests[corev1.ResourcePods] = 1
@@ -69,22 +65,11 @@ func newPod(p *corev1.Pod) *Pod {
 
 func (p *Pod) isMember() bool { return p.Plane.Name != "" }
 
-// Copies returns how many such pods the resources are enough for.
-func (p *Pod) Copies(free Amounts) int64 {
-	copies := int64(math.MaxInt64)
-	for name, need := range p.Requests {
-		if need > 0 {
-			copies = min(copies, max(free[name], 0)/need)
-		}
-	}
-	return copies
-}
-
 // AsksMoreThan reports whether p might not fit on one of the nodes where old, its predecessor, does.
 func (p *Pod) AsksMoreThan(old *Pod, nodes []*corev1.Node) bool {
 	isLost := func(node *corev1.Node) bool {
 		failsLabels := p.labelMismatch(node) != "" && old.labelMismatch(node) == ""
-		return failsLabels || p.untoleratedTaint(node) != "" && old.untoleratedTaint(node) == ""
+		return failsLabels || p.placement.UntoleratedTaint(node) != "" && old.placement.UntoleratedTaint(node) == ""
 	}
 	return p.Requests.Shortfalls(old.Requests) != nil || !slices.Equal(p.separations, old.separations) || slices.ContainsFunc(nodes, isLost)
 }
@@ -94,13 +79,13 @@ func (p *Pod) Rejection(node *corev1.Node) string {
 	if reason := p.labelMismatch(node); reason != "" {
 		return reason
 	}
-	if !isReady(node) {
+	if !hostnode.IsReady(node) {
 		return "is not ready"
 	}
 	if node.Spec.Unschedulable {
 		return "is cordoned"
 	}
-	if taint := p.untoleratedTaint(node); taint != "" {
+	if taint := p.placement.UntoleratedTaint(node); taint != "" {
 		return "has the taint " + taint
 	}
 	if p.Excludes != nil {
@@ -109,60 +94,42 @@ func (p *Pod) Rejection(node *corev1.Node) string {
 	return ""
 }
 
-// hasCPUManager also reads the label without a prefix, which older versions of KubeVirt set.
-func hasCPUManager(node *corev1.Node) bool {
-	return node.Labels[kubevirtv1.CPUManager] == "true" || node.Labels["cpumanager"] == "true"
-}
-
 func (p *Pod) labelMismatch(node *corev1.Node) string {
 	for _, s := range p.separations {
 		if s.isSpread() && !metav1.HasLabel(node.ObjectMeta, s.key) {
 			return "has no label " + s.key
 		}
 	}
-	if p.needsCPUManager && !hasCPUManager(node) {
-		return "has no CPU manager"
-	}
-	if p.selects(node) {
+	if p.placement.Selects(node) {
 		return ""
 	}
-	differs := func(key string) bool { return p.nodeSelector[key] != "" && p.nodeSelector[key] != node.Labels[key] }
-	switch {
-	case differs(kubevirtv1.NodeSchedulable):
-		return "cannot run VMs"
-	case differs(corev1.LabelArchStable):
-		return "is not " + p.nodeSelector[corev1.LabelArchStable]
-	default:
-		return "is not selected"
+	for _, rule := range selectorRules {
+		for key, value := range p.nodeSelector {
+			if name, isMatch := strings.CutPrefix(key, rule.prefix); isMatch && node.Labels[key] != value {
+				return rule.describe(name, value)
+			}
+		}
 	}
+	return "is not selected"
 }
 
-func (p *Pod) selects(node *corev1.Node) bool {
-	selected, _ := p.affinity.Match(node) // an invalid term matches nothing
-	return selected
-}
-
-// untoleratedTaint returns the key of a taint that keeps the pod off the node, or "".
-func (p *Pod) untoleratedTaint(node *corev1.Node) string {
-	isHard := func(t *corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }
-	taint, _ := scheduling.FindMatchingUntoleratedTaint(logr.Discard(), node.Spec.Taints, p.tolerations, isHard, true)
-	return taint.Key
-}
-
-func isReady(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
-	})
+// selectorRules explain the labels that KubeVirt adds to a node selector, the most basic first. describe gets the rest of the
+// label's key, and its value.
+var selectorRules = []struct {
+	prefix   string
+	describe func(name, value string) string
+}{
+	{kubevirtv1.NodeSchedulable, func(_, _ string) string { return "cannot run VMs" }},
+	{corev1.LabelArchStable, func(_, architecture string) string { return "is not " + architecture }},
+	{kubevirtv1.CPUManager, func(_, _ string) string { return "has no CPU manager" }},
+	{olderCPUManagerLabel, func(_, _ string) string { return "has no CPU manager" }},
+	{kubevirtv1.CPUModelLabel, func(model, _ string) string { return "lacks the CPU model " + model }},
+	{kubevirtv1.SupportedMachineTypeLabel, func(machine, _ string) string { return "lacks the machine type " + machine }},
 }
 
 // reachesVolumes reports whether the node can mount all bound claims of the pod.
 func (c *Cluster) reachesVolumes(p *Pod, n *node) bool {
-	for _, claim := range p.Claims {
-		if affinity := c.volumes[types.NamespacedName{Namespace: p.namespace, Name: claim}]; affinity != nil {
-			if matches, _ := scheduling.MatchNodeSelectorTerms(n.Node, affinity); !matches { // an invalid term matches nothing
-				return false
-			}
-		}
-	}
-	return true
+	return !slices.ContainsFunc(p.Claims, func(claim string) bool {
+		return !hostnode.ReachesVolume(n.Node, c.volumes[types.NamespacedName{Namespace: p.namespace, Name: claim}])
+	})
 }

@@ -124,7 +124,7 @@ func (b *Batch) fewestInADomain(p *Pod, s separation, l *limit) int {
 	var members []int
 	isCounted := make([]bool, len(l.sizes))
 	for i, n := range b.cluster.nodes {
-		isEligible := l.domainOf[i] != noDomain && p.selects(n.Node) && (!s.honorsTaints || p.untoleratedTaint(n.Node) == "")
+		isEligible := l.domainOf[i] != noDomain && p.placement.Selects(n.Node) && (!s.honorsTaints || p.placement.UntoleratedTaint(n.Node) == "")
 		if isEligible && !isCounted[l.domainOf[i]] {
 			isCounted[l.domainOf[i]] = true
 			members = append(members, l.members[l.domainOf[i]])

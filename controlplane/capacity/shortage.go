@@ -25,6 +25,8 @@ const (
 	NoRoom
 	// Displaces means that it gets a node, but may take the room of a member that would otherwise be certain to start.
 	Displaces
+	// NoInjector means that a network needs a device, which nothing would add to the pod.
+	NoInjector
 )
 
 // Shortage is what keeps a pod from being certain to start. It is zero if the pod is.
@@ -53,6 +55,8 @@ func (s Shortage) String() string {
 		return "no node on which it may run has enough free " + s.Lacking()
 	case Displaces:
 		return "it may take the " + s.Lacking() + " that another member needs"
+	case NoInjector:
+		return "a network needs a device of the node, but no " + InjectorName + " runs to request it"
 	default:
 		return ""
 	}
@@ -134,25 +138,4 @@ func (c *Cluster) Admit(newcomers, others []*Pod) Shortage {
 		}
 	}
 	return Shortage{}
-}
-
-// Rejections says, for each node that does not take a pod of the batch even if it starts first, why not. Nodes that lack
-// only room come first, because there the remedy is easiest. It names no other pod.
-func (b *Batch) Rejections(p *Pod) []string {
-	seen := b.asSeenBy(p)
-	e := seen.byPod[p]
-	var full, others []string
-	for i, n := range seen.cluster.nodes {
-		switch reason := p.Rejection(n.Node); {
-		case reason != "":
-			others = append(others, n.Name+" "+reason)
-		case !e.allowed[i]:
-			others = append(others, n.Name+" cannot reach its volumes")
-		case !e.isEligible(i):
-			others = append(others, n.Name+" is ruled out by the placement of another member")
-		case !seen.fits(e, i):
-			full = append(full, n.Name+" lacks "+Shortage{Resources: seen.shortOn([]int{i}, e)}.Lacking())
-		}
-	}
-	return append(full, others...)
 }

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -129,7 +130,7 @@ func (g Gate) decide(ctx context.Context, reader client.Reader, r Request, ledge
 	}
 	drains := quorum.Drains{Nodes: objects.Nodes}
 	drains.Nodes[d.Member.Node] = &node
-	if quorum.IsDraining(&node) {
+	if hostnode.IsDraining(&node) {
 		// The guard's callers are not authenticated, so only the node shows that an administrator wants the pod gone.
 		if d.Group.NeedsDeletion(d.Member) {
 			d.Removal = quorum.Deletion

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -263,7 +264,7 @@ func TestOverrideForAllNodesTakesOneMemberAtATime(t *testing.T) {
 func TestDrainDoesNotFinishBeforeALatecomerHasLeft(t *testing.T) {
 	late := fixture.ControlPlane("cp1")
 	late.Nodes["host-0"].Spec.Unschedulable = true
-	late.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
+	late.Launchers[0].Spec.Tolerations = hostnode.LatecomerTolerations()
 	c := newCluster(t, late, fixture.ControlPlane("cp2"))
 	require.Contains(t, c.review("cp2/prod-0", "{}"), "member prod-0 of cp1/prod has started on host-0 during its drain, and must leave first")
 	require.Empty(t, c.review("cp1/prod-0", "{}"))

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -148,7 +149,7 @@ func (c *Cluster) Warnings(hosts []string) []string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.Nodes)) {
 		holder := c.otherOperator(name)
-		taint := quorum.DrainTaint(c.Nodes[name])
+		taint := hostnode.DrainTaint(c.Nodes[name])
 		switch {
 		case holder != "":
 			all = append(all, holder+" is working on "+name)
@@ -157,11 +158,11 @@ func (c *Cluster) Warnings(hosts []string) []string {
 			all = append(all, c.describeNotReady(name))
 		case c.Nodes.OutOfService(name):
 			all = append(all, name+" is ready, but still has the taint "+corev1.TaintNodeOutOfService+"; remove it, so that members can run there")
-		case quorum.IsEvacuating(c.Nodes[name]):
-			all = append(all, name+" has the taint "+quorum.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
+		case hostnode.IsEvacuating(c.Nodes[name]):
+			all = append(all, name+" has the taint "+hostnode.EvacuationTaint+"; members that do not tolerate it are evicted as quorum allows")
 		case taint != "":
 			all = append(all, name+" has the taint "+taint+" of another drain tool, which no maintenance will remove")
-		case quorum.IsUnschedulable(c.Nodes[name]):
+		case hostnode.IsUnschedulable(c.Nodes[name]):
 			all = append(all, name+" was cordoned by another client, such as kubectl, so no maintenance will uncordon it")
 		}
 	}

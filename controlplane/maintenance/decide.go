@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -102,7 +103,7 @@ func (s *state) ownsCordon(host string) bool {
 
 // removeCordon first waits for any other operator that has started work on the node and relies on the cordon.
 func (s *state) removeCordon(host string) decision {
-	if holder := s.otherOperator(host); holder != "" && quorum.IsUnschedulable(s.Nodes[host]) {
+	if holder := s.otherOperator(host); holder != "" && hostnode.IsUnschedulable(s.Nodes[host]) {
 		return decision{reason: host + " stays cordoned while " + holder + " is working on it"}
 	}
 	return decision{verb: uncordon, node: host, reason: host + " is uncordoned"}
@@ -139,7 +140,7 @@ func (s *state) cleanUp() decision {
 	for _, h := range s.Status.Hosts {
 		switch {
 		case !s.ownsCordon(h.Name):
-		case h.Step == v1alpha1.HostFailed && quorum.IsUnschedulable(s.Nodes[h.Name]):
+		case h.Step == v1alpha1.HostFailed && hostnode.IsUnschedulable(s.Nodes[h.Name]):
 			return decision{reason: s.Status.Message}
 		default:
 			return s.removeCordon(h.Name)

@@ -8,6 +8,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
@@ -35,9 +36,9 @@ func isDueToLeave(drains quorum.Drains, g *quorum.Group, m *quorum.Member) bool 
 		return false
 	}
 	// A running drain has listed the node's pods before a latecomer started. The guard holds that drain up meanwhile.
-	if quorum.IsLatecomer(m.Pod) {
+	if hostnode.IsLatecomer(m.Pod) {
 		return !isDrainBlocked(drains, m.Node)
 	}
 	// KubeVirt answers its drain taint with live migrations only.
-	return g.Guarded && quorum.MustEvacuate(drains.Nodes[m.Node], m.Pod) && !drains.Check(g, m).Exists()
+	return g.Guarded && hostnode.MustEvacuate(drains.Nodes[m.Node], m.Pod) && !drains.Check(g, m).Exists()
 }

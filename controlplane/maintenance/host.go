@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -78,7 +79,7 @@ func (s hostState) check() decision {
 	if s.leaseHolder != s.Name {
 		return decision{verb: acquireLease}
 	}
-	s.host.WasCordoned, s.host.Members = quorum.IsUnschedulable(s.Nodes[s.host.Name]), s.displacedMembers()
+	s.host.WasCordoned, s.host.Members = hostnode.IsUnschedulable(s.Nodes[s.host.Name]), s.displacedMembers()
 	return s.enterStep(v1alpha1.HostDraining, s.host.Name+" is safe to drain")
 }
 
@@ -100,7 +101,7 @@ func (s hostState) drain() decision {
 	if s.Nodes[name] == nil {
 		return s.fail("the node was deleted")
 	}
-	if !quorum.IsUnschedulable(s.Nodes[name]) {
+	if !hostnode.IsUnschedulable(s.Nodes[name]) {
 		return decision{verb: cordon, node: name, reason: name + " is cordoned"}
 	}
 	if all := s.displacedMembers(); len(all) > len(s.host.Members) {
@@ -198,10 +199,10 @@ func (s hostState) returnHost() decision {
 // describeReturn explains the wait for a member, which another tool may cause by keeping the node closed.
 func (s hostState) describeReturn(awaited string) string {
 	name := s.host.Name
-	if taint := quorum.DrainTaint(s.Nodes[name]); taint != "" {
+	if taint := hostnode.DrainTaint(s.Nodes[name]); taint != "" {
 		return name + " still has the taint " + taint + ", and " + awaited + "; end the drain that has set the taint"
 	}
-	if quorum.IsUnschedulable(s.Nodes[name]) {
+	if hostnode.IsUnschedulable(s.Nodes[name]) {
 		return name + " is still cordoned externally, and " + awaited + "; uncordon the node"
 	}
 	return name + " is back in service, but " + awaited

@@ -20,6 +20,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
@@ -71,7 +72,7 @@ func (r *memberMover) reconcile(ctx context.Context) error {
 // readDrains leaves out the control planes, which are costly to observe, unless a node is being drained and a pod may need help.
 func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err error) {
 	hosts, err := hosting.Nodes(ctx, r.Client)
-	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), quorum.IsDraining) {
+	if err != nil || !slices.ContainsFunc(slices.Collect(maps.Values(hosts)), hostnode.IsDraining) {
 		return quorum.Drains{}, err
 	}
 	var pods corev1.PodList
@@ -79,7 +80,7 @@ func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err
 		return quorum.Drains{}, fmt.Errorf("failed to list pods: %w", err)
 	}
 	mayNeedHelp := func(pod corev1.Pod) bool {
-		return pod.Spec.NodeName == "" || quorum.IsLatecomer(&pod) || quorum.MustEvacuate(hosts[pod.Spec.NodeName], &pod)
+		return pod.Spec.NodeName == "" || hostnode.IsLatecomer(&pod) || hostnode.MustEvacuate(hosts[pod.Spec.NodeName], &pod)
 	}
 	if !slices.ContainsFunc(pods.Items, mayNeedHelp) {
 		return quorum.Drains{}, nil
@@ -90,7 +91,7 @@ func (r *memberMover) readDrains(ctx context.Context) (drains quorum.Drains, err
 
 func (r *memberMover) place(ctx context.Context, m *quorum.Member, event corev1.Event) error {
 	err := hosting.Change(ctx, r.Client, m.Pod, func(pod *corev1.Pod) {
-		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, quorum.LatecomerTolerations())
+		pod.Spec.Tolerations = slices.Concat(pod.Spec.Tolerations, hostnode.LatecomerTolerations())
 	})
 	if err != nil {
 		what := "failed to let " + m.Name + " start on a node that is being drained, so put one back in service until it runs"
@@ -143,12 +144,12 @@ func memberToPlace(drains quorum.Drains) (*quorum.Member, corev1.Event) {
 // closedNodesFor returns the nodes on which only a drain keeps the member from starting. There are none for a member
 // that the controller has already helped, or may not help.
 func closedNodesFor(hosts quorum.Nodes, g *quorum.Group, m *quorum.Member) []string {
-	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !quorum.IsLatecomer(m.Pod)
+	isWaiting := m.Unschedulable && m.Pod != nil && m.Pod.Spec.NodeName == "" && !hostnode.IsLatecomer(m.Pod)
 	if !isWaiting || !g.Guarded || g.OutOfScope {
 		return nil
 	}
 	return slices.DeleteFunc(hosts.AwaitedNodes(g, m), func(name string) bool {
-		return !quorum.Nodes{name: quorum.NodeForLatecomers(hosts[name])}.Spare(g, m)
+		return !quorum.Nodes{name: hostnode.ForLatecomers(hosts[name])}.Spare(g, m)
 	})
 }
 

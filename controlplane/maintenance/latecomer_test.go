@@ -19,6 +19,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/eviction"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
 )
@@ -56,8 +57,8 @@ func resolveOnce(t *testing.T, r *memberMover) (placed []string) {
 	var pods corev1.PodList
 	require.NoError(t, r.Client.List(t.Context(), &pods))
 	for i := range pods.Items {
-		if pod := &pods.Items[i]; quorum.ToleratesCordon(pod) {
-			require.Subset(t, pod.Spec.Tolerations, quorum.LatecomerTolerations())
+		if pod := &pods.Items[i]; hostnode.ToleratesCordon(pod) {
+			require.Subset(t, pod.Spec.Tolerations, hostnode.LatecomerTolerations())
 			require.NotContains(t, fmt.Sprint(pod.Spec.Tolerations), "karpenter")
 			placed = append(placed, client.ObjectKeyFromObject(pod).String())
 		}
@@ -110,7 +111,7 @@ func TestDeadlockMovesOnIfTheFirstMemberStaysPending(t *testing.T) {
 
 func TestMemberThatEndedADeadlockCanBeDrained(t *testing.T) {
 	o := fixture.ControlPlane("cp1")
-	o.Launchers[0].Spec.Tolerations = quorum.LatecomerTolerations()
+	o.Launchers[0].Spec.Tolerations = hostnode.LatecomerTolerations()
 	c := Cluster{Groups: []*quorum.Group{quorum.Observe(o, fixture.Started.Add(time.Hour))}, Nodes: o.Nodes}
 	require.Empty(t, c.Check([]string{"host-0"}, false))
 }
@@ -148,7 +149,7 @@ func TestLatecomerIsEvictedOnceTheDrainCanContinue(t *testing.T) {
 		kubevirtv1.RunStrategyRerunOnFailure: nil, kubevirtv1.RunStrategyAlways: {"/namespaces/west/pods/launcher-prod-0/eviction"},
 	} {
 		r := newStuckDrain(func(east, west *quorum.Objects) {
-			east.VMs[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, quorum.LatecomerTolerations()
+			east.VMs[0].Spec.RunStrategy, west.Launchers[0].Spec.Tolerations = &strategy, hostnode.LatecomerTolerations()
 		})
 		require.Equal(t, want, evictionsOf(t, r), strategy)
 	}

@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
@@ -81,7 +82,7 @@ func (s hostState) groupOnHost() *quorum.Group {
 
 // isRescheduled reports whether a non-member pod arrived despite the cordon. Evicting it would loop.
 func (s hostState) isRescheduled(pod *corev1.Pod) bool {
-	if rankOf(pod) == rankMember || !quorum.ToleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
+	if rankOf(pod) == rankMember || !hostnode.ToleratesCordon(pod) || s.host.Since == nil || pod.CreationTimestamp.Unix() < s.host.Since.Unix() {
 		return false
 	}
 	_, m := s.memberOf(pod)

@@ -109,7 +109,6 @@ func TestEachFaultIsFoundWithItsFix(t *testing.T) {
 			"architecture":         {spec("architecture: arm64"), Failed, "not arm64"},
 			"dedicated":            {spec("dedicatedCPUs: true"), Failed, "CPU manager"},
 			"huge pages":           {spec("hugepages: 1Gi"), Failed, "hugepages-1Gi"},
-			"device":               {objects{networkKey: "metadata: {annotations: {k8s.v1.cni.cncf.io/resourceName: a.test/br1}}"}, Failed, "a.test/br1"},
 			"EFI state":            {state("allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"), Failed, "c is outside"},
 			"storage":              {objects{classKey: "allowedTopologies: [{matchLabelExpressions: [{key: host, values: [a, b]}]}]"}, Failed, "c is outside"},
 		},
@@ -346,7 +345,7 @@ func TestImageIsNotCheckedOnceTheDisksExist(t *testing.T) {
 }
 
 func resultsOf(report Report, check Check) Report {
-	return slices.DeleteFunc(report, func(r Result) bool { return r.Check != check })
+	return slices.DeleteFunc(slices.Clone(report), func(r Result) bool { return r.Check != check })
 }
 
 func TestAcceptedRulesSilenceWarningsButNotFailures(t *testing.T) {

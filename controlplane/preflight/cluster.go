@@ -33,6 +33,8 @@ type cluster struct {
 	// created has the control planes that have a VM, and offMembers the pods of those VMs that have none on a node.
 	created    sets.Set[client.ObjectKey]
 	offMembers []*capacity.Pod
+	// memberVMIs has the VMIs of all control planes.
+	memberVMIs map[client.ObjectKey]*kubevirtv1.VirtualMachineInstance
 
 	classes  []storagev1.StorageClass
 	profiles map[string][]cdiv1.ClaimPropertySet
@@ -67,6 +69,7 @@ func readPlatform(ctx context.Context, reader client.Reader) (*cluster, *lister)
 	c := &cluster{
 		unread: map[kind]string{}, capacity: capacity.NewCluster(), created: sets.New[client.ObjectKey](), profiles: map[string][]cdiv1.ClaimPropertySet{},
 		volumeAffinity: map[string]*corev1.VolumeNodeAffinity{}, owners: map[string]addressOwners{},
+		memberVMIs: map[client.ObjectKey]*kubevirtv1.VirtualMachineInstance{},
 	}
 	l := &lister{reader: reader, unread: c.unread}
 	forEach(ctx, l, listOf(kindKubeVirts, &kubevirtv1.KubeVirtList{}), func(o *kubevirtv1.KubeVirt) { c.kubeVirt = *o })
@@ -120,6 +123,10 @@ func (c *cluster) addService(s *corev1.Service) {
 }
 
 func (c *cluster) addVMI(vmi *kubevirtv1.VirtualMachineInstance) {
+	if hosting.KeyOf(vmi).Name != "" {
+		kept := &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Annotations: vmi.Annotations}, Spec: vmi.Spec}
+		c.memberVMIs[client.ObjectKeyFromObject(vmi)] = kept
+	}
 	for _, nic := range vmi.Status.Interfaces {
 		exposed := func(i kubevirtv1.Interface) bool { return i.Name == nic.Name && i.Masquerade == nil }
 		if !vmi.IsFinal() && slices.ContainsFunc(vmi.Spec.Domain.Devices.Interfaces, exposed) {

@@ -58,8 +58,10 @@ func validObjects() objects {
 		"StorageProfile /fast": "status: {claimPropertySets: [{accessModes: [ReadWriteMany, ReadWriteOnce], volumeMode: Block}]}",
 	}
 	for _, name := range []string{"a", "b", "c", "d"} {
-		all["Node /"+name] = `{metadata: {labels: {kubevirt.io/schedulable: "true", kubernetes.io/arch: amd64, zone: one, host: ` + name + `}},
-  status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: 16, memory: 32Gi, pods: 110, devices.kubevirt.io/kvm: 1k}}}`
+		all["Node /"+name] = `{metadata: {labels: {kubevirt.io/schedulable: "true", kubernetes.io/arch: amd64, zone: one, host: ` + name + `,
+    machine-type.node.kubevirt.io/q35: "true"}},
+  status: {conditions: [{type: Ready, status: "True"}], allocatable: {cpu: 16, memory: 32Gi, pods: 110, ephemeral-storage: 100Gi,
+    devices.kubevirt.io/kvm: 1k, devices.kubevirt.io/tun: 1k, devices.kubevirt.io/vhost-net: 1k}}}`
 	}
 	return all
 }
@@ -67,7 +69,9 @@ func validObjects() objects {
 func cni(fields string) string { return "spec: {config: '{" + fields + "}'}" }
 
 func pod(labels, phase string) string {
-	return "{metadata: {labels: {" + labels + "}}, spec: {nodeName: a, containers: [{resources: {requests: {memory: 16Gi}}}]}, status: {phase: " + phase + "}}"
+	const owner = "{apiVersion: kubevirt.io/v1, kind: VirtualMachineInstance, name: prod-0, uid: a, controller: true}"
+	return "{metadata: {labels: {" + labels + "}, ownerReferences: [" + owner + "]}, " +
+		"spec: {nodeName: a, containers: [{resources: {requests: {memory: 16Gi}}}]}, status: {phase: " + phase + "}}"
 }
 
 var (

@@ -14,6 +14,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
 
@@ -57,7 +58,7 @@ func (f *Facts) checkNetworks() (r Report) {
 		if a, ok := f.attachments[nic.Name]; ok {
 			result := a.check(nic)
 			if result.Status != Failed {
-				result = cmp.Or(f.checkIsolation(a), result)
+				result = cmp.Or(f.checkIsolation(a), f.checkInjector(a), result)
 			}
 			result.Reason = "The NetworkAttachmentDefinition of network " + nic.Name + " " + result.Reason
 			r = append(r, result)
@@ -99,6 +100,20 @@ func (f *Facts) checkIsolation(a attachment) Result {
 		return NotChecked.Because("is in another namespace, which Multus refuses if this is OpenShift. Nodes cannot be listed to tell.").WithFix(fixPermissions)
 	default:
 		return Result{}
+	}
+}
+
+// checkInjector returns the end of a sentence, or the zero Result if the members' pods get the device that the definition names.
+func (f *Facts) checkInjector(a attachment) Result {
+	switch {
+	case a.Device == "" || f.cluster.capacity.RequestsNetworkDevices(&f.cluster.kubeVirt):
+		return Result{}
+	case f.reportUnread(kindNodes, kindAllPods) != nil:
+		return NotChecked.Because("names a device, which needs the %s. Pods cannot be listed to look for it.", capacity.InjectorName).
+			WithFix(fixPermissions)
+	default:
+		return doubtful("names a device, which this KubeVirt leaves to the %s. None runs, so a member may get a node without "+
+			"the device, and gets no SR-IOV function.", capacity.InjectorName).WithFix("install the " + capacity.InjectorName)
 	}
 }
 

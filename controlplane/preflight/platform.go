@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/version"
@@ -28,7 +29,19 @@ func (p *Platform) CheckKubeVirt() Report {
 	if r := p.facts.reportUnread(kindKubeVirts); r != nil {
 		return r
 	}
-	return append(checkRelease("KubeVirt", p.facts.cluster.kubeVirt.Status.ObservedKubeVirtVersion, 7), p.facts.checkKubeVirt()...)
+	observed := p.facts.cluster.kubeVirt.Status.ObservedKubeVirtVersion
+	return slices.Concat(checkRelease("KubeVirt", observed, oldestKubeVirt), checkTested(observed), p.facts.checkKubeVirt())
+}
+
+// The minor versions of KubeVirt 1 that are supported. The lab runs the newest.
+const oldestKubeVirt, newestKubeVirt = 7, 10
+
+func checkTested(observed string) Report {
+	if v, err := version.ParseGeneric(observed); err != nil || v.Major() != 1 || v.Minor() <= newestKubeVirt {
+		return nil
+	}
+	return Report{Warning.Because("KubeVirt %s is untested: this release was tested with versions up to 1.%d.", observed, newestKubeVirt).
+		WithFix("upgrade kubevirt-redfish, or try an installation and a drain before you rely on them")}
 }
 
 // LacksRebootPolicy reports whether KubeVirt is known not to end a VMI at its guest's reboot.

@@ -1,22 +1,57 @@
 package preflight
 
 import (
+	"maps"
+
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 const cpu, memory = corev1.ResourceCPU, corev1.ResourceMemory
 
 func (f *Facts) launcherOf(vm *kubevirtv1.VirtualMachine) capacity.Launcher {
-	l := capacity.LauncherOfVM(vm, &f.cluster.kubeVirt.Spec.Configuration)
+	l := capacity.LauncherOfVM(vm, &f.cluster.kubeVirt)
 	l.Quotas = f.quotas
-	for _, a := range f.attachments {
-		l.NetworkDevices = append(l.NetworkDevices, a.Device)
+	if f.cluster.capacity.RequestsNetworkDevices(&f.cluster.kubeVirt) {
+		for _, a := range f.attachments {
+			l.NetworkDevices = append(l.NetworkDevices, a.Device)
+		}
 	}
 	return l
+}
+
+// predictPod returns a member's next pod, corrected by the one that it has.
+func (f *Facts) predictPod(vm *kubevirtv1.VirtualMachine) *capacity.Pod {
+	launcher := f.launcherOf(vm)
+	pod := launcher.Pod()
+	if vmi := f.cluster.memberVMIs[client.ObjectKeyFromObject(vm)]; vmi != nil {
+		return f.cluster.capacity.Correct(pod, launcher.OfVMI(vmi).Pod())
+	}
+	return pod
+}
+
+// checkUnknownSettings returns nothing if the pods of the starting members can be predicted. For a replacement it leaves out what
+// the old VM has too, because that has been seen to run.
+func (f *Facts) checkUnknownSettings() Report {
+	unknown := capacity.Unknown{}
+	for _, vm := range f.starting() {
+		maps.Copy(unknown, f.launcherOf(vm).Unknown())
+	}
+	if f.replacement != nil && member.TemplateOf(f.replacement.oldVM) != nil {
+		unknown = unknown.Since(f.launcherOf(f.replacement.oldVM).Unknown())
+	}
+	if len(unknown) == 0 {
+		return nil
+	}
+	result := doubtful("It is unknown what a member's pod needs for %s, so it may not fit where it otherwise would.", unknown).
+		WithFix("check that a VM with these settings starts on the members' nodes")
+	result.isUnpredictable = true
+	return Report{result}
 }
 
 // launcher is that of a representative member.

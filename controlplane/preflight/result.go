@@ -46,6 +46,8 @@ type Result struct {
 	// isUnrelatedToStart marks a result that says nothing about whether the members start. In a replacement, only the new
 	// member counts.
 	isUnrelatedToStart bool
+	// isUnpredictable marks the warning that a member's pod cannot be predicted.
+	isUnpredictable bool
 	// isProvisional marks a warning that depends on other control planes.
 	isProvisional bool
 }
@@ -79,6 +81,9 @@ func (r Result) PreventsStart() bool { return r.Status == Failed && !r.isUnrelat
 
 // DoubtsStart reports whether the result is a warning that a member may be delayed, or may not start.
 func (r Result) DoubtsStart() bool { return r.isDoubtful && !r.isUnrelatedToStart }
+
+// IsUnpredictable reports whether the result says that a member has settings whose effect on its pod is unknown.
+func (r Result) IsUnpredictable() bool { return r.isUnpredictable }
 
 // LeavesStartUnknown reports whether the result is of a check that was not made, and might have prevented the start.
 func (r Result) LeavesStartUnknown() bool { return r.Status == NotChecked && !r.isUnrelatedToStart }

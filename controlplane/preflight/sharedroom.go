@@ -91,7 +91,7 @@ func (c *cluster) addMember(vm *kubevirtv1.VirtualMachine) {
 	}
 	c.created.Insert(plane)
 	if c.capacity.PodOf(capacity.Member{Plane: plane, VM: vm.Name}) == nil {
-		c.offMembers = append(c.offMembers, capacity.LauncherOfVM(vm, &c.kubeVirt.Spec.Configuration).Pod())
+		c.offMembers = append(c.offMembers, capacity.LauncherOfVM(vm, &c.kubeVirt).Pod())
 	}
 }
 

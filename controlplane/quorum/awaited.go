@@ -3,33 +3,22 @@ package quorum
 import (
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
-	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
-
-// rebootTime is how long a node under maintenance may be not ready before it has failed. It allows for a server that
-// updates its firmware.
-const rebootTime = 30 * time.Minute
 
 // Awaited reports whether m is unschedulable while a node where it could run is under maintenance.
 func (nodes Nodes) Awaited(g *Group, m *Member) bool { return len(nodes.AwaitedNodes(g, m)) > 0 }
 
 // AwaitedNodes returns the sorted names of those nodes.
 func (nodes Nodes) AwaitedNodes(g *Group, m *Member) []string {
-	return nodes.vacantNodes(g, m, func(name string) bool { return nodes.isUnderMaintenance(name, g.observedAt) })
-}
-
-func (nodes Nodes) isUnderMaintenance(name string, now time.Time) bool {
-	return nodes.Draining(name) && !nodes.hasFailed(name, now)
+	return nodes.vacantNodes(g, m, func(name string) bool { return hostnode.IsUnderMaintenance(nodes[name], g.observedAt) })
 }
 
 // maxDrainedNodes keeps a member's report small while many nodes are drained at once.
@@ -41,7 +30,7 @@ func (nodes Nodes) DrainedNodes(g *Group, m *Member, last record.MemberReport) [
 	if awaited := nodes.AwaitedNodes(g, m); len(awaited) > 0 {
 		return awaited[:min(len(awaited), maxDrainedNodes)]
 	}
-	if node := m.nodeToLeave(last); nodes.isUnderMaintenance(node, g.observedAt) {
+	if node := m.nodeToLeave(last); hostnode.IsUnderMaintenance(nodes[node], g.observedAt) {
 		return []string{node}
 	}
 	keepsReport := m.Node == "" || m.Phase == v1alpha1.MemberLost || m.isPoweringOff() && last.Phase == record.MemberStopping
@@ -90,8 +79,18 @@ func (nodes Nodes) stillAway(names []string) (away []string) {
 
 // UnderMaintenance reports whether a node for VMs is closed and has not failed.
 func (nodes Nodes) UnderMaintenance(now time.Time) bool {
-	for name, node := range nodes {
-		if node.Labels[kubevirtv1.NodeSchedulable] != "" && nodes.isUnderMaintenance(name, now) {
+	for _, node := range nodes {
+		if hostnode.IsForVMs(node) && hostnode.IsUnderMaintenance(node, now) {
+			return true
+		}
+	}
+	return false
+}
+
+// UnderMaintenanceFor is like UnderMaintenance, but only for the nodes on which m could run once they are back in service.
+func (nodes Nodes) UnderMaintenanceFor(g *Group, m *Member) bool {
+	for _, node := range nodes {
+		if hostnode.IsForVMs(node) && hostnode.IsUnderMaintenance(node, g.observedAt) && m.couldRunOn(node) {
 			return true
 		}
 	}
@@ -109,36 +108,14 @@ func (nodes Nodes) Drained(g *Group, m *Member) bool {
 
 // failedNodes returns those on which an unschedulable member could otherwise run.
 func (nodes Nodes) failedNodes(g *Group, m *Member) []string {
-	return nodes.vacantNodes(g, m, func(name string) bool { return nodes.hasFailed(name, g.observedAt) })
-}
-
-// hasFailed gives a node time to reboot only if it is closed, because nobody has planned for any other to go down.
-func (nodes Nodes) hasFailed(name string, now time.Time) bool {
-	if nodes.OutOfService(name) {
-		return true
-	}
-	if nodes.Ready(name) {
-		return false
-	}
-	return !IsDraining(nodes[name]) || !now.Before(rebootDeadline(nodes[name]))
-}
-
-// rebootDeadline returns when a node that is not ready has been so for too long.
-func rebootDeadline(node *corev1.Node) time.Time {
-	since := node.CreationTimestamp.Time
-	for _, c := range node.Status.Conditions {
-		if c.Type == corev1.NodeReady {
-			since = later(since, c.LastTransitionTime.Time)
-		}
-	}
-	return since.Add(rebootTime)
+	return nodes.vacantNodes(g, m, func(name string) bool { return hostnode.HasFailed(nodes[name], g.observedAt) })
 }
 
 // nextRebootDeadline returns when the first of the nodes that m waits for would count as failed, or the zero time.
 func (nodes Nodes) nextRebootDeadline(g *Group, m *Member) (deadline time.Time) {
 	for _, name := range nodes.AwaitedNodes(g, m) {
 		if !nodes.Ready(name) {
-			deadline = sooner(deadline, rebootDeadline(nodes[name]))
+			deadline = sooner(deadline, hostnode.RebootDeadline(nodes[name]))
 		}
 	}
 	return deadline
@@ -150,10 +127,7 @@ func (nodes Nodes) vacantNodes(g *Group, m *Member, match func(name string) bool
 		return nil
 	}
 	for name, node := range nodes {
-		if !match(name) || len(g.On(name)) > 0 || !m.reachesDisksOn(node) {
-			continue
-		}
-		if m.Pod == nil || canSchedule(backInService(node), m.Pod) { // the watch of pods may lag
+		if match(name) && len(g.On(name)) == 0 && m.couldRunOn(node) {
 			names = append(names, name)
 		}
 	}
@@ -161,18 +135,10 @@ func (nodes Nodes) vacantNodes(g *Group, m *Member, match func(name string) bool
 	return names
 }
 
-// backInService returns a copy of the node without the marks of a drain, an outage and a start.
-func backInService(node *corev1.Node) *corev1.Node {
-	node = ReopenedNode(node)
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool {
-		isCondition := strings.HasPrefix(t.Key, "node.kubernetes.io/") || strings.HasPrefix(t.Key, "node.cloudprovider.kubernetes.io/")
-		awaitsAgent := strings.HasSuffix(t.Key, "/agent-not-ready") // of Cilium and of several CSI drivers
-		return isCondition || awaitsAgent
-	})
-	if node.Labels[kubevirtv1.NodeSchedulable] == "false" { // virt-handler is not running
-		node.Labels = labels.Merge(node.Labels, labels.Set{kubevirtv1.NodeSchedulable: "true"})
-	}
-	return node
+// couldRunOn reports whether the node would take the member once it is back in service, if it had room.
+func (m *Member) couldRunOn(node *corev1.Node) bool {
+	hasUnseenPod := m.Pod == nil // the watch of pods may lag
+	return m.reachesDisksOn(node) && (hasUnseenPod || hostnode.Accepts(hostnode.BackInService(node), m.Pod))
 }
 
 // volumeAffinity has a selector for each disk that only some nodes can reach. [Member] points to it, to stay comparable.
@@ -199,8 +165,7 @@ func (o *Objects) setVolumeAffinity(m *Member) {
 
 func (m *Member) reachesDisksOn(node *corev1.Node) bool {
 	return m.volumeAffinity == nil || !slices.ContainsFunc(*m.volumeAffinity, func(affinity *corev1.NodeSelector) bool {
-		matches, _ := scheduling.MatchNodeSelectorTerms(node, affinity) // an invalid term matches nothing
-		return !matches
+		return !hostnode.ReachesVolume(node, affinity)
 	})
 }
 

@@ -1,7 +1,7 @@
 // Package quorum determines the health of control plane members and which of them may be taken down.
 //
 // The eviction guard, rollouts, host maintenance and the CLI all use this one rule. The package does no I/O and reads
-// no clock. It may import API types, member, problem, vmpolicy and the packages in internal that do no I/O either.
+// no clock. It may import API types, hostnode, member, problem, vmpolicy and the packages in internal that do no I/O either.
 //
 // There are two terms:
 //

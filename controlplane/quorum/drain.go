@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
@@ -67,12 +68,12 @@ func (d Drains) IsStuck(host string) bool { return d.nodeBlocker(host).isLasting
 // checkLatecomers keeps a drain from finishing before a member that the controller has let start on the node is gone
 // again. The drain may have listed the pods before that. An override lifts this too, because a tenant can forge the mark.
 func (d Drains) checkLatecomers(m *Member) problem.Problem {
-	if IsLatecomer(m.Pod) {
+	if hostnode.IsLatecomer(m.Pod) {
 		return problem.None
 	}
 	for _, g := range d.Groups {
 		for _, other := range g.On(m.Node) {
-			if other.MayVote() && other.Override == nil && IsLatecomer(other.Pod) {
+			if other.MayVote() && other.Override == nil && hostnode.IsLatecomer(other.Pod) {
 				detail := "member " + other.Name + " of " + g.String() + " has started on " + m.Node + " during its drain, and must leave first"
 				return problem.New(problem.StartedDuringDrain, detail, "wait until the controller has evicted it")
 			}
@@ -100,7 +101,7 @@ type Deadlock []string
 
 // Deadlock returns a cycle of drains, or nil. Evictions create none, but a member that fails during a drain can.
 func (d Drains) Deadlock() Deadlock {
-	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !IsDraining(d.Nodes[host]) })
+	hosts := slices.DeleteFunc(slices.Sorted(maps.Keys(d.Nodes)), func(host string) bool { return !hostnode.IsDraining(d.Nodes[host]) })
 	awaited := map[string][]string{}
 	for _, host := range hosts {
 		for _, b := range d.waitsOf(host) {

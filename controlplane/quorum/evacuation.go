@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -101,7 +102,7 @@ func (g *Group) hasMigrationTarget(m *Member, drained []string) bool {
 	for name, node := range g.nodes {
 		isLeft := name == m.Node || slices.Contains(drained, name)
 		isInService := g.nodes.Ready(name) && !g.nodes.Draining(name)
-		if !isLeft && isInService && canSchedule(node, &target) && !g.repels(&target, node) {
+		if !isLeft && isInService && hostnode.Accepts(node, &target) && !g.repels(&target, node) {
 			return true
 		}
 	}

@@ -77,7 +77,7 @@ type Member struct {
 	awaitsRollout bool
 	// isStranger is true for a VM that has the label of a managed control plane, but not the name of one of its members.
 	isStranger bool
-	// isNodeDraining is [IsDraining] for its node.
+	// isNodeDraining is [hostnode.IsDraining] for its node.
 	isNodeDraining bool
 	// machineConfig is what OpenShift's machine-config operator does with its Node in the target cluster.
 	machineConfig MachineConfigState

@@ -1,28 +1,20 @@
 package quorum
 
 import (
-	"slices"
-
-	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	scheduling "k8s.io/component-helpers/scheduling/corev1"
-	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 )
 
 // Nodes holds the hosting cluster's nodes by name. They are read-only.
 type Nodes map[string]*corev1.Node
 
 // Ready reports whether the node exists and is Ready.
-func (nodes Nodes) Ready(name string) bool {
-	return nodes[name] != nil && slices.ContainsFunc(nodes[name].Status.Conditions, func(c corev1.NodeCondition) bool {
-		return c.Type == corev1.NodeReady && c.Status == corev1.ConditionTrue
-	})
-}
+func (nodes Nodes) Ready(name string) bool { return hostnode.IsReady(nodes[name]) }
 
-// OutOfService reports whether the node has the taint that lets Kubernetes delete its pods.
-func (nodes Nodes) OutOfService(name string) bool {
-	return nodes[name] != nil && slices.ContainsFunc(nodes[name].Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeOutOfService })
-}
+// OutOfService is [hostnode.IsOutOfService] for the named node.
+func (nodes Nodes) OutOfService(name string) bool { return hostnode.IsOutOfService(nodes[name]) }
 
 // FreeMembers says how to let the members of a dead node start elsewhere.
 func (nodes Nodes) FreeMembers(host string) string {
@@ -32,14 +24,14 @@ func (nodes Nodes) FreeMembers(host string) string {
 	return "if it does not recover, power it off and then run `kubectl taint node " + host + " " + corev1.TaintNodeOutOfService + "=nodeshutdown:NoExecute`"
 }
 
-// Draining is [IsDraining] for the named node.
-func (nodes Nodes) Draining(name string) bool { return IsDraining(nodes[name]) }
+// Draining is [hostnode.IsDraining] for the named node.
+func (nodes Nodes) Draining(name string) bool { return hostnode.IsDraining(nodes[name]) }
 
 // Spare reports whether labels and taints let m run on a node that has no member of g.
 func (nodes Nodes) Spare(g *Group, m *Member) bool {
 	for name, node := range nodes {
 		isInService := nodes.Ready(name) && !nodes.Draining(name)
-		if isInService && len(g.On(name)) == 0 && canSchedule(node, m.Pod) {
+		if isInService && len(g.On(name)) == 0 && hostnode.Accepts(node, m.Pod) {
 			return true
 		}
 	}
@@ -59,16 +51,6 @@ func (nodes Nodes) Failed(g *Group) int {
 	return failed
 }
 
-func canSchedule(node *corev1.Node, pod *corev1.Pod) bool {
-	if pod == nil {
-		return false
-	}
-	selected, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // an invalid term matches nothing
-	_, tainted := scheduling.FindMatchingUntoleratedTaint(logr.Discard(), node.Spec.Taints, pod.Spec.Tolerations,
-		func(t *corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }, true)
-	return selected && !tainted
-}
-
 // On returns the members that are starting, running or stopping on the node.
 func (g *Group) On(host string) (members []*Member) {
 	for _, m := range g.Members {
@@ -77,4 +59,13 @@ func (g *Group) On(host string) (members []*Member) {
 		}
 	}
 	return members
+}
+
+// CheckTolerations finds a problem if the VM's next pod may return to the node that this one, which may be nil, is evicted
+// from. The detail completes a sentence about the member.
+func CheckTolerations(pod *corev1.Pod) problem.Problem {
+	if pod == nil || !hostnode.ToleratesCordon(pod) || hostnode.IsLatecomer(pod) {
+		return problem.None
+	}
+	return problem.New(problem.ToleratesCordon, "tolerates a cordon and would be rescheduled to the same node", "remove that toleration and restart it")
 }

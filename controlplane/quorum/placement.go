@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
@@ -99,7 +100,7 @@ func (nodes Nodes) describeMaintenance(name string) (state, remedy string) {
 	if maintenance := nodes[name].Annotations[markers.CordonedBy]; maintenance != "" {
 		return `the HostMaintenance "` + maintenance + `" has cordoned`, whenDone + "run `kubevirt-redfish release " + name + "`"
 	}
-	if taint := DrainTaint(nodes[name]); taint != "" {
+	if taint := hostnode.DrainTaint(nodes[name]); taint != "" {
 		return "has the drain taint " + taint, whenDone + "end that drain or maintenance"
 	}
 	return "is cordoned", whenDone + "run `kubectl uncordon " + name + "`"

@@ -97,8 +97,8 @@ const (
 	// ReasonRoomUsedUp, with status False, means that a member has other nodes on which it may run, but that other pods have
 	// taken the room there, or might take it first. Free up resources or add a node. Only this reason raises an alert.
 	ReasonRoomUsedUp = "RoomUsedUp"
-	// ReasonNodeCordoned, with status False, means that a member would find no other node while some node is cordoned. That
-	// is normal during a maintenance.
+	// ReasonNodeCordoned, with status False, means that a member would find no other node while a node on which it could
+	// run is cordoned. That is normal during a maintenance. A cordoned node that has failed does not count.
 	ReasonNodeCordoned = "NodeCordoned"
 	// ReasonNoSpareNode, with status False, means that no other node would take a member even if it were empty, as when
 	// each node has a member already.
@@ -287,8 +287,8 @@ const (
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonConfirmationRequired, with status True, means that the next step could cost a member its data or its identity,
 	// so the controller waits for you to confirm it. That happens if the spec changes the networks, firmware or disks of a
-	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. The
-	// message has the command that confirms.
+	// member that may contain data, or if such a member would get a new VM, or has a different or a restored disk. It
+	// also happens if the spec adds a setting whose effect on a member's pod is unknown. The message has the command that confirms.
 	ReasonConfirmationRequired = "ConfirmationRequired"
 	// ReasonInsufficientCapacity, with status True, means that the rollout waits, because a member might find no
 	// node with its new size or placement, or would exceed a quota. It goes on when there is room. The message says what is short, and has the command

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -132,9 +133,9 @@ func (s *scope) describeMaintenance(m *quorum.Member) string {
 	switch {
 	case replacement.IsReplacing(m.Name):
 		return "The member is being replaced."
-	case quorum.IsDraining(node) && node.Annotations[markers.CordonedBy] != "":
+	case hostnode.IsDraining(node) && node.Annotations[markers.CordonedBy] != "":
 		return "Node " + m.Node + " is under maintenance (HostMaintenance " + node.Annotations[markers.CordonedBy] + ")."
-	case quorum.IsDraining(node):
+	case hostnode.IsDraining(node):
 		return "Node " + m.Node + " is being drained."
 	case s.Nodes.Drained(s.group, m):
 		return "The member waits for a node that is being drained."

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
@@ -29,7 +30,7 @@ func (s *scope) failedMove(m *quorum.Member) string {
 	if m.VM == nil || m.Pod == nil {
 		return ""
 	}
-	mustLeave := m.MayVote() && s.Nodes.Draining(m.Node) && (quorum.IsLatecomer(m.Pod) || quorum.MustEvacuate(s.Nodes[m.Node], m.Pod))
+	mustLeave := m.MayVote() && s.Nodes.Draining(m.Node) && (hostnode.IsLatecomer(m.Pod) || hostnode.MustEvacuate(s.Nodes[m.Node], m.Pod))
 	if !mustLeave && !s.Nodes.Awaited(s.group, m) {
 		return ""
 	}

@@ -131,18 +131,19 @@ func (r *Reconciler) checkFailover(ctx context.Context) (map[client.ObjectKey]me
 	for name := range hosts {
 		maps.Copy(shortages, cluster.Failover([]string{name}, claims))
 	}
-	hasCordonedNode := cluster.HasCordonedNode()
 	for _, g := range managed {
-		conditions[g.Key()] = failoverCondition(g, shortages, hasCordonedNode)
+		conditions[g.Key()] = failoverCondition(g, shortages, hosts)
 	}
 	return conditions, nil
 }
 
 // failoverCondition has the reason that most needs attention. Its message names neither nodes nor amounts, so that it does
 // not change with every pod.
-func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.Shortage, hasCordonedNode bool) metav1.Condition {
+func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.Shortage, hosts quorum.Nodes) metav1.Condition {
 	var running []string
 	var stranded text.Groups
+	isStranded := false
+	// worst leaves out the members that a maintenance has taken a node from, unless their disks would keep them down anyway.
 	worst := capacity.Fits
 	for _, m := range g.Members {
 		short, isRunning := shortages[capacity.Member{Plane: g.Key(), VM: m.Name}]
@@ -151,25 +152,28 @@ func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.S
 		}
 		if short.Exists() {
 			stranded.Add(m.Name, "if the member's node is lost, "+short.String())
-			worst = max(worst, short.Cause)
+			isStranded = true
+			if short.Cause == capacity.LocalDisks || !hosts.UnderMaintenanceFor(g, m) {
+				worst = max(worst, short.Cause)
+			}
 		}
 	}
 	if len(running) == 0 {
 		return failoverUnknown(v1alpha1.ReasonNoMemberRunning, "no member is on a node")
 	}
-	if worst == capacity.Fits {
+	if !isStranded {
 		return condTrue(v1alpha1.FailoverReady, v1alpha1.ReasonRoomAvailable, "each of these members could start on another node: "+strings.Join(running, ", "))
 	}
-	return condFalse(v1alpha1.FailoverReady, failoverReason(worst, hasCordonedNode), strings.Join(stranded.Lines(), "; "))
+	return condFalse(v1alpha1.FailoverReady, failoverReason(worst), strings.Join(stranded.Lines(), "; "))
 }
 
-func failoverReason(cause capacity.Cause, hasCordonedNode bool) string {
-	switch {
-	case cause == capacity.LocalDisks:
-		return v1alpha1.ReasonLocalDisks
-	case hasCordonedNode:
+func failoverReason(worst capacity.Cause) string {
+	switch worst {
+	case capacity.Fits:
 		return v1alpha1.ReasonNodeCordoned
-	case cause == capacity.NoNode:
+	case capacity.LocalDisks:
+		return v1alpha1.ReasonLocalDisks
+	case capacity.NoNode:
 		return v1alpha1.ReasonNoSpareNode
 	default:
 		return v1alpha1.ReasonRoomUsedUp

@@ -60,6 +60,42 @@ func TestFailoverReadySaysWhyAMemberWouldStayDown(t *testing.T) {
 	s.requireCondition(v1alpha1.FailoverReady, "False", v1alpha1.ReasonNodeCordoned)
 }
 
+func TestOnlyANodeUnderMaintenanceThatTheMembersCouldUseExplainsALackOfRoom(t *testing.T) {
+	down := func(since time.Duration) func(*corev1.Node, time.Time) {
+		return func(n *corev1.Node, now time.Time) {
+			n.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, LastTransitionTime: metav1.NewTime(now.Add(-since))}}
+		}
+	}
+	tainted := func(key string) func(*corev1.Node, time.Time) {
+		return func(n *corev1.Node, _ time.Time) {
+			n.Spec.Taints = []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoExecute}}
+		}
+	}
+	for name, c := range map[string]struct {
+		edit func(*corev1.Node, time.Time)
+		want string
+	}{
+		"rebooting":       {down(time.Minute), v1alpha1.ReasonNodeCordoned},
+		"dead":            {down(time.Hour), v1alpha1.ReasonRoomUsedUp},
+		"out of service":  {tainted(corev1.TaintNodeOutOfService), v1alpha1.ReasonRoomUsedUp},
+		"of another pool": {tainted("example.com/pool"), v1alpha1.ReasonRoomUsedUp},
+		"not for VMs":     {func(n *corev1.Node, _ time.Time) { n.Labels = nil }, v1alpha1.ReasonRoomUsedUp},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newTestEnv(t, asScheduled)
+			full, cordoned := fixture.Node(3), fixture.Node(4)
+			cordoned.Spec.Unschedulable = true
+			c.edit(cordoned, s.reconciler.Now())
+			large := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "foreign"}}
+			large.Spec = corev1.PodSpec{NodeName: full.Name, Containers: requesting("120Gi")}
+			for _, o := range []client.Object{full, cordoned, large} {
+				require.NoError(t, s.client.Create(t.Context(), o))
+			}
+			s.requireFailover("False", c.want)
+		})
+	}
+}
+
 func TestFailoverFollowsTheClusterWithinFiveMinutesOrSaysThatItCannot(t *testing.T) {
 	s := newTestEnv(t, asScheduled)
 	synctest.Test(t, func(t *testing.T) {

@@ -3,7 +3,6 @@ package vcp
 import (
 	"context"
 	"fmt"
-	"maps"
 	"reflect"
 
 	corev1 "k8s.io/api/core/v1"
@@ -22,11 +21,13 @@ type restart struct {
 	present, next *capacity.Pod
 	// isStopped is true if the member has no VMI. present is then the pod that it would get without a change.
 	isStopped bool
+	// addsNetworkDevice is true if a new network consumes a resource of the node.
+	addsNetworkDevice bool
 }
 
 // newRestart takes the VM with the template that the member gets.
-func newRestart(m *quorum.Member, vm *kubevirtv1.VirtualMachine, config *kubevirtv1.KubeVirtConfiguration) restart {
-	r := restart{present: presentLauncher(m, config, nil).Pod(), next: capacity.LauncherOfVM(vm, config).Pod(), isStopped: isStopped(m)}
+func newRestart(m *quorum.Member, vm *kubevirtv1.VirtualMachine, kubeVirt *kubevirtv1.KubeVirt) restart {
+	r := restart{present: presentLauncher(m, kubeVirt, nil).Pod(), next: capacity.LauncherOfVM(vm, kubeVirt).Pod(), isStopped: isStopped(m)}
 	r.next.Claims = capacity.NextClaims(m.VM, m.VMI)
 	return r
 }
@@ -43,26 +44,34 @@ func presentSpec(m *quorum.Member) *kubevirtv1.VirtualMachineInstanceSpec {
 	return &m.VM.Spec.Template.Spec
 }
 
-func presentLauncher(m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration, quotas []corev1.ResourceQuota) capacity.Launcher {
-	launcher := capacity.LauncherOfVM(m.VM, config).WithSpec(presentSpec(m))
+func presentLauncher(m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt, quotas []corev1.ResourceQuota) capacity.Launcher {
+	launcher := capacity.LauncherOfVM(m.VM, kubeVirt)
 	launcher.Quotas = quotas
+	if m.VMIUID != "" {
+		return launcher.OfVMI(m.VMI)
+	}
 	return launcher
 }
 
 // restartOf reads the NetworkAttachmentDefinitions only if the networks change.
-func (s *scope) restartOf(ctx context.Context, m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration) (restart, error) {
-	r := newRestart(m, s.desired[m.Name], config)
+func (s *scope) restartOf(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (restart, error) {
+	r := newRestart(m, s.desired[m.Name], kubeVirt)
 	before, after := presentSpec(m).Networks, s.desired[m.Name].Spec.Template.Spec.Networks
 	if reflect.DeepEqual(before, after) {
 		return r, nil
 	}
-	if err := s.addNetworkDevices(ctx, r.present, before); err != nil {
+	old, err := s.networkDevices(ctx, before)
+	if err != nil {
 		return r, err
 	}
-	return r, s.addNetworkDevices(ctx, r.next, after)
+	next, err := s.networkDevices(ctx, after)
+	r.present.Requests, r.next.Requests = r.present.Requests.Plus(1, old), r.next.Requests.Plus(1, next)
+	r.addsNetworkDevice = next.Shortfalls(old) != nil
+	return r, err
 }
 
-func (s *scope) addNetworkDevices(ctx context.Context, pod *capacity.Pod, networks []kubevirtv1.Network) error {
+func (s *scope) networkDevices(ctx context.Context, networks []kubevirtv1.Network) (capacity.Amounts, error) {
+	devices := capacity.Amounts{}
 	for _, network := range networks {
 		if network.Multus == nil {
 			continue
@@ -70,23 +79,15 @@ func (s *scope) addNetworkDevices(ctx context.Context, pod *capacity.Pod, networ
 		a, err := hosting.ReadAttachment(ctx, s.Live, s.Namespace, network.Multus.NetworkName)
 		isUnknown := apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err)
 		if err != nil && !isUnknown {
-			return fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", a.Key, err)
+			return nil, fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", a.Key, err)
 		}
 		if a.Device != "" {
-			pod.Requests[a.Device]++
+			devices[a.Device]++
 		}
 	}
-	return nil
+	return devices, nil
 }
 
-// podIn adds to the estimate what the member's real pod requests beyond its own, as for sidecars and devices.
 func (r restart) podIn(cluster *capacity.Cluster) *capacity.Pod {
-	pod, actual := *r.next, cluster.PodOf(r.next.Member)
-	if actual == nil {
-		return &pod
-	}
-	beyond := actual.Requests.Plus(-1, r.present.Requests)
-	maps.DeleteFunc(beyond, func(_ corev1.ResourceName, amount int64) bool { return amount <= 0 })
-	pod.Requests = pod.Requests.Plus(1, beyond)
-	return &pod
+	return cluster.Correct(r.next, r.present)
 }

@@ -26,36 +26,53 @@ func (s *scope) nextStep(ctx context.Context) (step, error) {
 		if c == nil || s.Plane.Annotations[markers.Confirm] == s.roomToken() {
 			return next, nil
 		}
-		lack, err := s.checkRoom(ctx, c.Member)
-		if err != nil {
+		var err error
+		if c.roomHold, err = s.roomHold(ctx, c.Member); err != nil {
 			return step{reason: v1alpha1.ReasonRollingOut, message: c.Name + " is waiting: it is not known whether it would fit"}, err
 		}
-		if lack == "" {
+		if c.roomHold.reason == "" {
 			return next, nil
 		}
-		c.roomHold = s.hold(v1alpha1.ReasonInsufficientCapacity, c.Name+" is left as it is, because it might not start with the new spec: "+lack, s.roomToken(), nil)
 	}
 }
 
-// roomToken extends the spec's token, because it replaces that one in the annotation.
+// roomHold returns the zero step if the member's next pod is known to fit.
+func (s *scope) roomHold(ctx context.Context, m *quorum.Member) (step, error) {
+	var kubeVirts kubevirtv1.KubeVirtList
+	if err := s.Client.List(ctx, &kubeVirts, client.UnsafeDisableDeepCopy); err != nil {
+		return step{}, err
+	}
+	kubeVirt := &kubevirtv1.KubeVirt{}
+	if len(kubeVirts.Items) > 0 {
+		kubeVirt = &kubeVirts.Items[0]
+	}
+	doubt := m.Name + " is left as it is, because it might not start with the new spec: "
+	added := capacity.LauncherOfVM(s.desired[m.Name], kubeVirt).Unknown().Since(capacity.LauncherOfVM(m.VM, kubeVirt).Unknown())
+	if len(added) > 0 && s.Plane.Annotations[markers.Confirm] != s.podToken() {
+		problem := doubt + "it is unknown what its pod needs for " + added.String() + "; take that back"
+		return s.hold(v1alpha1.ReasonConfirmationRequired, problem, s.podToken(), nil), nil
+	}
+	lack, err := s.checkRoom(ctx, m, kubeVirt)
+	if lack == "" || err != nil {
+		return step{}, err
+	}
+	return s.hold(v1alpha1.ReasonInsufficientCapacity, doubt+lack, s.roomToken(), nil), nil
+}
+
+// podToken confirms settings whose effect on the pod is unknown. The room for the rest is still checked.
+func (s *scope) podToken() string { return s.specToken() + "-pod" }
+
+// roomToken confirms all that podToken does too. Both extend the spec's token, because they replace that one in the annotation.
 func (s *scope) roomToken() string { return s.specToken() + "-room" }
 
 // checkRoom returns what the member's next pod would lack and a remedy, or "". It makes no API call for a member that fits into
 // the room that it leaves.
-func (s *scope) checkRoom(ctx context.Context, m *quorum.Member) (string, error) {
-	var kubeVirts kubevirtv1.KubeVirtList
-	if err := s.Client.List(ctx, &kubeVirts, client.UnsafeDisableDeepCopy); err != nil {
-		return "", err
-	}
-	config := &kubevirtv1.KubeVirtConfiguration{}
-	if len(kubeVirts.Items) > 0 {
-		config = &kubeVirts.Items[0].Spec.Configuration
-	}
-	r, err := s.restartOf(ctx, m, config)
+func (s *scope) checkRoom(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
+	r, err := s.restartOf(ctx, m, kubeVirt)
 	if err != nil {
 		return "", err
 	}
-	if lack, err := s.checkQuotas(ctx, m, config); lack != "" || err != nil {
+	if lack, err := s.checkQuotas(ctx, m, kubeVirt); lack != "" || err != nil {
 		return lack, err
 	}
 	nodes := slices.Collect(maps.Values(s.Nodes))
@@ -69,7 +86,7 @@ func (s *scope) checkRoom(ctx context.Context, m *quorum.Member) (string, error)
 	if err := s.setPriorityClass(ctx, r.next); err != nil {
 		return "", err
 	}
-	short, err := s.admit(ctx, r, config)
+	short, err := s.admit(ctx, r, kubeVirt)
 	if short.Cause == capacity.NoNode && own != nil && r.next.Rejection(own) != "" {
 		return "its node " + r.next.Rejection(own) + ", and " + describeShortage(short), err
 	}
@@ -96,16 +113,18 @@ func describeShortage(short capacity.Shortage) string {
 		return ""
 	case capacity.NoNode:
 		return short.String() + "; add a suitable node or correct the spec"
+	case capacity.NoInjector:
+		return short.String() + "; install it or correct the spec"
 	default:
 		return short.String() + "; free up " + short.Lacking() + ", add a node or correct the spec"
 	}
 }
 
 // checkQuotas is [scope.checkRoom] for the ResourceQuotas. It leaves out those with scopes, which may not count the member.
-func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubevirtv1.KubeVirtConfiguration) (string, error) {
-	launcher := capacity.LauncherOfVM(s.desired[m.Name], config)
+func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
+	launcher := capacity.LauncherOfVM(s.desired[m.Name], kubeVirt)
 	growth := func() capacity.Amounts {
-		return launcher.Resources().Usage().Plus(-1, presentLauncher(m, config, launcher.Quotas).Resources().Usage())
+		return launcher.Resources().Usage().Plus(-1, presentLauncher(m, kubeVirt, launcher.Quotas).Resources().Usage())
 	}
 	if growth().Shortfalls(nil) == nil {
 		return "", nil
@@ -118,7 +137,7 @@ func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, config *kubev
 	needed := growth()
 	for _, other := range s.group.Members {
 		if isStopped(other) { // the quotas do not count it yet
-			needed = needed.Plus(1, presentLauncher(other, config, quotas.Items).Resources().Usage())
+			needed = needed.Plus(1, presentLauncher(other, kubeVirt, quotas.Items).Resources().Usage())
 		}
 	}
 	for i := range quotas.Items {

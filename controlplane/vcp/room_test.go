@@ -11,12 +11,15 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -27,10 +30,12 @@ func requesting(memory string) []corev1.Container {
 }
 
 // fillNodes leaves 28Gi on each of the members' nodes, and returns a function that frees the rest again.
-func (s *testEnv) fillNodes() (free func()) {
+func (s *testEnv) fillNodes() (free func()) { return s.fillNodesWith("100Gi") }
+
+func (s *testEnv) fillNodesWith(memory string) (free func()) {
 	for i := range 3 {
 		node := fixture.Node(i).Name
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: node}, Spec: corev1.PodSpec{NodeName: node, Containers: requesting("100Gi")}}
+		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: node}, Spec: corev1.PodSpec{NodeName: node, Containers: requesting(memory)}}
 		require.NoError(s, s.client.Create(s.Context(), pod))
 	}
 	return func() {
@@ -90,11 +95,8 @@ func TestHoldForRoomEndsWithItsOwnConfirmation(t *testing.T) {
 		grow(spec)
 		spec.Networks[0].Name = "vlan"
 	})
-	confirm := func(message string) {
-		s.annotate(markers.Confirm, regexp.MustCompile(`confirm=(\S+)`).FindStringSubmatch(message)[1])
-	}
-	confirm(s.requireCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonConfirmationRequired))
-	confirm(s.requireHeldForRoom())
+	s.confirmAs(s.requireCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonConfirmationRequired))
+	s.confirmAs(s.requireHeldForRoom())
 	require.Equal(t, "prod-0", s.evicted)
 }
 
@@ -104,6 +106,81 @@ func TestPlacementThatNoNodeHasIsHeld(t *testing.T) {
 		spec.Placement.NodeSelector = map[string]string{"rack": "none"}
 	})
 	require.Contains(t, s.requireHeldForRoom(), "its node is not selected, and there is no node on which it may run")
+}
+
+func withDomain(domain string) func(*v1alpha1.VirtualizedControlPlaneSpec) {
+	return func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": ` + domain + `}}`)}
+	}
+}
+
+func (s *testEnv) confirmAs(message string) {
+	s.annotate(markers.Confirm, regexp.MustCompile(`confirm=(\S+)`).FindStringSubmatch(message)[1])
+}
+
+func TestSettingThatChangesThePodIsHeldIfNoNodeTakesIt(t *testing.T) {
+	for domain, want := range map[string]string{
+		`{"cpu": {"model": "Icelake-Server"}}`: "its node lacks the CPU model Icelake-Server",
+		`{"machine": {"type": "pc-q35-new"}}`:  "its node lacks the machine type pc-q35-new",
+		`{"devices": {"tpm": {}}}`:             "enough free memory",
+	} {
+		s := newTestEnv(t)
+		s.fillNodesWith("114300Mi") // a member needs 16742Mi
+		s.changeSpec(withDomain(domain))
+		require.Contains(t, s.requireHeldForRoom(), want)
+	}
+}
+
+func TestSettingWithAnUnknownEffectWaitsForAConfirmationOnlyWhenItIsAdded(t *testing.T) {
+	s := newTestEnv(t)
+	s.fillNodes()
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		withDomain(`{"cpu": {"features": [{"name": "avx2"}]}}`)(spec)
+		grow(spec)
+	})
+	message := s.requireCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonConfirmationRequired)
+	require.Contains(t, message, "spec.domain.cpu.features")
+	require.Empty(t, s.updated())
+
+	s.confirmAs(message)
+	s.confirmAs(s.requireHeldForRoom())
+	require.Equal(t, "prod-0", s.evicted)
+
+	s = newTestEnv(t, func(o *quorum.Objects) {
+		withDomain(`{"cpu": {"features": [{"name": "avx2"}]}}`)(&o.Plane.Spec)
+		o.Plane.Spec.Memory = "12Gi"
+		for i := range o.VMs {
+			o.VMs[i].Spec.Template.Spec.Domain.CPU.Features = []kubevirtv1.CPUFeature{{Name: "avx2"}}
+		}
+	})
+	s.settle()
+	require.Equal(t, "prod-0", s.evicted)
+}
+
+func TestNetworkWithADeviceIsHeldUntilAnInjectorRuns(t *testing.T) {
+	s := newTestEnv(t)
+	kubeVirt := &kubevirtv1.KubeVirt{ObjectMeta: metav1.ObjectMeta{Namespace: "kubevirt", Name: "kubevirt"}}
+	kubeVirt.Status.ObservedKubeVirtVersion = "v1.10.0"
+	definition := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "k8s.cni.cncf.io/v1", "kind": "NetworkAttachmentDefinition"}}
+	definition.SetNamespace("cp1")
+	definition.SetName("vf")
+	definition.SetAnnotations(map[string]string{"k8s.v1.cni.cncf.io/resourceName": "example.com/vf"})
+	spare := fixture.Node(3)
+	spare.Status.Allocatable["example.com/vf"] = resource.MustParse("1")
+	for _, o := range []client.Object{kubeVirt, definition, spare} {
+		require.NoError(t, s.client.Create(t.Context(), o))
+	}
+	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) {
+		spec.Networks = append(spec.Networks, v1alpha1.Network{Name: "vf", NetworkAttachmentDefinition: "vf", Binding: "sriov"})
+	})
+	require.Contains(t, s.requireHeldForRoom(), "no network-resources-injector runs")
+
+	injector := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "network-resources-injector-a"}}
+	injector.Spec.NodeName, injector.Status.Phase = spare.Name, corev1.PodRunning
+	require.NoError(t, s.client.Create(t.Context(), injector))
+	s.skip(roomRecheck)
+	s.settle()
+	require.Equal(t, "prod-0", s.evicted)
 }
 
 func TestMemberThatWouldExceedTheQuotaIsHeld(t *testing.T) {

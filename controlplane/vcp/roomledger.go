@@ -40,7 +40,7 @@ type admission struct {
 }
 
 // admit may hold a rollout on an earlier list of the pods, but lets it go on only on a new one.
-func (s *scope) admit(ctx context.Context, r restart, config *kubevirtv1.KubeVirtConfiguration) (capacity.Shortage, error) {
+func (s *scope) admit(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
 	ledger := &s.room
 	ledger.mu.Lock()
 	defer ledger.mu.Unlock()
@@ -52,14 +52,14 @@ func (s *scope) admit(ctx context.Context, r restart, config *kubevirtv1.KubeVir
 	progressing := s.previousCondition(v1alpha1.Progressing)
 	isWaiting := progressing.Reason == v1alpha1.ReasonInsufficientCapacity && progressing.ObservedGeneration == s.Plane.Generation
 	if isWaiting && s.now.Sub(ledger.readAt) < roomRecheck {
-		if short, err := s.shortage(ctx, r, config); short.Exists() || err != nil {
+		if short, err := s.shortage(ctx, r, kubeVirt); short.Exists() || err != nil {
 			return short, err
 		}
 	}
 	if err := s.listPods(ctx); err != nil {
 		return capacity.Shortage{}, err
 	}
-	short, err := s.shortage(ctx, r, config)
+	short, err := s.shortage(ctx, r, kubeVirt)
 	if err == nil && !short.Exists() {
 		ledger.remember(admission{r.podIn(ledger.cluster), revision, s.Now()})
 	}
@@ -80,12 +80,15 @@ func (s *scope) listPods(ctx context.Context) error {
 }
 
 // shortage judges by the last list of the pods. If something is short, it asks for a reconcile when that list expires.
-func (s *scope) shortage(ctx context.Context, r restart, config *kubevirtv1.KubeVirtConfiguration) (capacity.Shortage, error) {
-	others, err := s.competitors(ctx, r, config)
+func (s *scope) shortage(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
+	others, err := s.competitors(ctx, r, kubeVirt)
 	if err != nil {
 		return capacity.Shortage{}, err
 	}
 	short := s.room.cluster.Admit([]*capacity.Pod{r.podIn(s.room.cluster)}, others)
+	if r.addsNetworkDevice && !s.room.cluster.RequestsNetworkDevices(kubeVirt) {
+		short = capacity.Shortage{Cause: capacity.NoInjector}
+	}
 	if short.Exists() {
 		s.requeueIn(s.room.readAt.Add(roomRecheck).Sub(s.now))
 	}
@@ -101,7 +104,7 @@ func (l *roomLedger) remember(a admission) {
 
 // competitors returns the pods of all other members that are about to look for a node. For a member that is stopped, it adds all
 // others that are. The nodes are empty during a shutdown, but no change may use that to take what they need for their start.
-func (s *scope) competitors(ctx context.Context, self restart, config *kubevirtv1.KubeVirtConfiguration) (pods []*capacity.Pod, err error) {
+func (s *scope) competitors(ctx context.Context, self restart, kubeVirt *kubevirtv1.KubeVirt) (pods []*capacity.Pod, err error) {
 	groups, _, err := hosting.Groups(ctx, s.Client, s.now)
 	for _, g := range groups {
 		for _, m := range g.Members {
@@ -114,7 +117,7 @@ func (s *scope) competitors(ctx context.Context, self restart, config *kubevirtv
 			if isAdmitted && !hasRestarted {
 				pods = append(pods, a.pod)
 			} else if willLookForNode(m) || self.isStopped && isStopped(m) {
-				pods = append(pods, newRestart(m, m.VM, config).podIn(s.room.cluster))
+				pods = append(pods, newRestart(m, m.VM, kubeVirt).podIn(s.room.cluster))
 			}
 		}
 	}

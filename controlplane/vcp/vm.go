@@ -222,6 +222,13 @@ func (s *scope) patchVM(ctx context.Context, vm *kubevirtv1.VirtualMachine, patc
 	if len(patch) == 0 {
 		return vm, nil
 	}
+	var classes storagev1.StorageClassList
+	if err := s.Client.List(ctx, &classes, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, err
+	}
+	if kube.IsHarvester(classes.Items) {
+		patch = vmpolicy.ForHarvester(vm, patch)
+	}
 	text, err := json.Marshal(patch)
 	if err != nil {
 		return nil, fmt.Errorf("failed to encode patch: %w", err)

@@ -20,7 +20,7 @@ func IsHarvester(classes []storagev1.StorageClass) bool {
 const ownedByVMs = "owned by these VMs: "
 
 // IsLeftToGarbageCollector reports whether Harvester has refused to delete a PVC because a VM owns it. That is its last
-// check, so it has no other objection (pkg/webhook/resources/persistentvolumeclaim/validator.go, 1.6 to 1.9).
+// check, so it has no other objection (pkg/webhook/resources/persistentvolumeclaim/validator.go, 1.6 to 1.10).
 func IsLeftToGarbageCollector(err error) bool {
 	return err != nil && strings.Contains(err.Error(), ownedByVMs)
 }
@@ -35,5 +35,10 @@ func IsProtectedFor(err error, vm types.NamespacedName) bool {
 // HarvesterAddsNodeRequirement reports whether Harvester adds a requirement on this label to each term of a VM's node affinity, as
 // it does for VM networks and dedicated CPUs.
 func HarvesterAddsNodeRequirement(label string) bool {
-	return strings.HasPrefix(label, "network.harvesterhci.io/") || label == "cpumanager"
+	return strings.HasPrefix(label, "network.harvesterhci.io/") || IsCPUManagerLabel(label)
+}
+
+// IsCPUManagerLabel reports whether KubeVirt marks the nodes for dedicated CPUs with this label. It has had a prefix since 1.8.
+func IsCPUManagerLabel(label string) bool {
+	return label == "kubevirt.io/cpumanager" || label == "cpumanager"
 }

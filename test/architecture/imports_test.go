@@ -27,7 +27,8 @@ const (
 // withoutIO are the packages that only compute.
 var withoutIO = []string{
 	backend + "bootlog", backend + "consent", backend + "model", backend + "plan", backend + "render", backend + "store",
-	"controlplane/capacity", "controlplane/member", "controlplane/problem", "controlplane/quorum", "controlplane/v1alpha1",
+	"controlplane/capacity", "controlplane/hostnode", "controlplane/member",
+	"controlplane/problem", "controlplane/quorum", "controlplane/v1alpha1",
 	"redfish/oem", "redfish/risk", "vmpolicy", "vmpolicy/network",
 	"internal/bootorder", "internal/kube", "internal/record", "internal/remedy", "internal/text",
 }

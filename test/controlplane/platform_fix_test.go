@@ -14,7 +14,7 @@ import (
 var printedPatch = regexp.MustCompile(`(?m)kubectl (patch .* -p) '(.*)'$`)
 
 func TestPreflightsCommandsFixWhatItReports(t *testing.T) {
-	s := newSite(t, platform.Named("harvester"))
+	s := newSite(t, platform.Named("harvester-1.9"))
 	s.kubectl("patch", "kubevirt", "kubevirt", "-n", "kubevirt", "--type", "merge", "-p", string(s.json(`spec: {configuration: {
 	  virtualMachineOptions: {disableSerialConsoleLog: {}},
 	  developerConfiguration: {featureGates: [HotplugVolumes, Sidecar], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}}}`))).succeeds()

@@ -14,7 +14,7 @@ import (
 
 func TestDeniedRemedyOfADeadlockShowsInAConditionAndWorksWithTheSCC(t *testing.T) {
 	e := newEnv(t)
-	platform.Named("openshift").Apply(t, e.client, e.namespace)
+	platform.Named("openshift-4.22").Apply(t, e.client, e.namespace)
 	west := e.createPlane("west", installedSpec)
 	east := e.createHealthyPlane("east")
 	west.waitHealthy()
@@ -48,7 +48,7 @@ func upgradeOnHarvester(t *testing.T, version string) {
 	e := newEnv(t)
 	source, program := harness.Release(t, version)
 	t.Cleanup(func() { installed.Delete(e.lab) }) // a failure may leave the release installed
-	platform.Named("harvester").Apply(t, e.client, e.namespace)
+	platform.Named("harvester-1.9").Apply(t, e.client, e.namespace)
 	namesake := e.create(`{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition, metadata: {namespace: default, name: machines}}`)
 	t.Cleanup(func() { e.remove(namesake) })
 	e.controller.Kill()

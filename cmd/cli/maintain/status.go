@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil/install"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
@@ -325,8 +326,8 @@ func addressesOf(m *quorum.Member) (addresses []string) {
 func describeNode(cluster *maintenance.Cluster, name string, blockers []problem.Problem) Node {
 	n := Node{Name: name, Ready: cluster.Nodes.Ready(name), Members: []string{}, Blockers: known(problem.Messages(blockers)), blockers: blockers}
 	n.SafeToDrain = len(n.Blockers) == 0
-	n.DrainTaint = quorum.DrainTaint(cluster.Nodes[name])
-	n.Cordoned = n.DrainTaint != "" || quorum.IsUnschedulable(cluster.Nodes[name])
+	n.DrainTaint = hostnode.DrainTaint(cluster.Nodes[name])
+	n.Cordoned = n.DrainTaint != "" || hostnode.IsUnschedulable(cluster.Nodes[name])
 	if n.Cordoned {
 		n.CordonedBy = cluster.Nodes[name].Annotations[markers.CordonedBy]
 	}

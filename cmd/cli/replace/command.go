@@ -113,6 +113,7 @@ func (f *replaceFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	o := Options{
 		Namespace: c.Namespace, Members: members, Target: f.target,
 		LeftEtcd: f.leftEtcd, Again: f.again, DryRun: f.dryRun, Timeout: f.timeout, Out: cmd.OutOrStdout(), Now: time.Now,
+		IsUnattended: f.yes,
 		Confirm: func(ctx context.Context, warning string, members []string) error {
 			cmd.PrintErrln(warning)
 			if f.yes || f.dryRun {

@@ -62,6 +62,10 @@ func (r *replacement) judge(report preflight.Report) error {
 			obstacles = append(obstacles, fmt.Sprintf("%s: %s Fix: %s.", result.Check, result.Reason, result.Fix))
 		case result.Status == preflight.Failed:
 			r.notes = append(r.notes, fmt.Sprintf("The check %s fails, but does not keep the new VM from starting: %s", result.Check, result.Reason))
+		case result.IsUnpredictable() && r.IsUnattended:
+			return errors.New("--yes does not confirm this, so run the command without it. " + result.Reason)
+		case result.IsUnpredictable():
+			r.noteUnchecked(result.Reason)
 		case result.DoubtsStart():
 			r.notes = append(r.notes, result.Reason)
 		case result.LeavesStartUnknown():

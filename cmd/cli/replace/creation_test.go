@@ -114,6 +114,7 @@ func TestRefusesForWhatKeepsTheNewVMFromStarting(t *testing.T) {
 func TestOldPodMakesRoomOnItsNodeAndInTheQuota(t *testing.T) {
 	large := func(o *quorum.Objects) {
 		o.Plane.Spec.Memory = "100Gi"
+		o.VMIs[0].Spec.Domain.Memory.Guest = new(o.Plane.Spec.Memory.Quantity())
 		o.Launchers[0].Spec.Containers = memoryRequest("101Gi")
 	}
 	inCluster(t, large, func(t *testing.T, c *cluster) {

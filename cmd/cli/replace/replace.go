@@ -35,6 +35,8 @@ type Options struct {
 	DryRun bool
 	// Confirm shows what will be deleted of those members, and returns an error unless the user agrees.
 	Confirm func(ctx context.Context, warning string, members []string) error
+	// IsUnattended is true if Confirm agrees without asking. That does not cover a new VM whose pod cannot be predicted.
+	IsUnattended bool
 	// Boot starts a member from an image. Nil leaves the installation to someone else.
 	Boot func(context.Context, vm.MemberKey) error
 	// CheckBoot runs before the old VM is deleted, and fails if Boot would. It returns a warning if the user has chosen to

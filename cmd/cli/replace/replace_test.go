@@ -335,6 +335,25 @@ func TestUncheckedImageIsNamedInTheConfirmationAndTheDryRun(t *testing.T) {
 	})
 }
 
+func TestNewVMWhosePodCannotBePredictedNeedsATypedConfirmation(t *testing.T) {
+	addFeature := func(o *quorum.Objects) {
+		o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"cpu": {"features": [{"name": "avx2"}]}}}}`)}
+	}
+	inCluster(t, addFeature, func(t *testing.T, c *cluster) {
+		o := c.options()
+		o.IsUnattended = true
+		require.ErrorContains(t, c.run(o), "spec.domain.cpu.features")
+		require.Empty(t, c.writes)
+
+		o.IsUnattended = false
+		o.Confirm = func(_ context.Context, warning string, _ []string) error {
+			require.Contains(t, warning, "spec.domain.cpu.features")
+			return nil
+		}
+		require.NoError(t, c.run(o))
+	})
+}
+
 func TestNeedsAHealthyQuorumOfTheOthers(t *testing.T) {
 	for healthy, safe := range map[int]bool{2: false, 3: true, 4: true} {
 		group := &quorum.Group{Name: "prod", Members: []*quorum.Member{{Name: replaced, Phase: v1alpha1.MemberHealthy}}}

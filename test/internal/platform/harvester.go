@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The paths in this file are those of Harvester v1.8.2.
+// The paths in this file are those of Harvester v1.10.0.
 
 const (
 	runStrategyAnnotation = "harvesterhci.io/vmRunStrategy"
@@ -35,6 +35,54 @@ var restoreRunStrategy = newRule("virtualmachines", func(_ context.Context, _ *c
 	}
 	return nil
 }, registrationv1.Update)
+
+// manageNodeAffinity follows checkCpuManagerAffinityTermChanged and patchAffinity in the same file, for dedicated CPUs.
+var manageNodeAffinity = newRule("virtualmachines", func(_ context.Context, _ *cluster, r *review[kubevirtv1.VirtualMachine]) error {
+	if r.object.DeletionTimestamp != nil {
+		return nil
+	}
+	_, before := splitNodeTerms(&r.old)
+	terms, after := splitNodeTerms(&r.object)
+	if before != after {
+		return errors.New("only Harvester may change the requirements on " + kubevirtv1.CPUManager)
+	}
+	spec := &r.object.Spec.Template.Spec
+	if spec.Domain.CPU != nil && spec.Domain.CPU.DedicatedCPUPlacement {
+		if len(terms) == 0 {
+			terms = []corev1.NodeSelectorTerm{{}}
+		}
+		requirement := corev1.NodeSelectorRequirement{Key: kubevirtv1.CPUManager, Operator: corev1.NodeSelectorOpIn, Values: []string{"true"}}
+		for i := range terms {
+			terms[i].MatchExpressions = append(terms[i].MatchExpressions, requirement)
+		}
+	}
+	spec.Affinity = cmp.Or(spec.Affinity, &corev1.Affinity{})
+	nodes := cmp.Or(spec.Affinity.NodeAffinity, &corev1.NodeAffinity{})
+	spec.Affinity.NodeAffinity, nodes.RequiredDuringSchedulingIgnoredDuringExecution = nodes, nil
+	if len(terms) > 0 {
+		nodes.RequiredDuringSchedulingIgnoredDuringExecution = &corev1.NodeSelector{NodeSelectorTerms: terms}
+	} else if len(nodes.PreferredDuringSchedulingIgnoredDuringExecution) == 0 {
+		spec.Affinity.NodeAffinity = nil
+	}
+	return nil
+}, registrationv1.Create, registrationv1.Update)
+
+// splitNodeTerms returns the required node terms without the requirements on the CPU manager, and the number of those.
+func splitNodeTerms(vm *kubevirtv1.VirtualMachine) (terms []corev1.NodeSelectorTerm, removed int) {
+	template := cmp.Or(vm.Spec.Template, &kubevirtv1.VirtualMachineInstanceTemplateSpec{})
+	nodes := cmp.Or(cmp.Or(template.Spec.Affinity, &corev1.Affinity{}).NodeAffinity, &corev1.NodeAffinity{})
+	for _, term := range cmp.Or(nodes.RequiredDuringSchedulingIgnoredDuringExecution.DeepCopy(), &corev1.NodeSelector{}).NodeSelectorTerms {
+		all := len(term.MatchExpressions)
+		term.MatchExpressions = slices.DeleteFunc(term.MatchExpressions, func(r corev1.NodeSelectorRequirement) bool {
+			return r.Key == kubevirtv1.CPUManager
+		})
+		removed += all - len(term.MatchExpressions)
+		if len(term.MatchExpressions) > 0 {
+			terms = append(terms, term)
+		}
+	}
+	return terms, removed
+}
 
 // storeRunStrategies follows pkg/controller/master/virtualmachine/vm_controller.go.
 func storeRunStrategies(ctx context.Context, c *cluster) error {

@@ -40,7 +40,7 @@ const (
 
 // Profiles returns all platforms.
 func Profiles() []Profile {
-	return []Profile{upstream(), openShift(), upgradedOpenShift(), harvester(), k3s()}
+	return []Profile{upstream(), openShift(), upgradedOpenShift(), openShift5(), harvester19(), harvester110(), k3s()}
 }
 
 // Named returns the profile of that name, which must exist.
@@ -58,7 +58,7 @@ func upstream() Profile {
 // controllers/handlers/kubevirt.go, and the defaults in api/v1beta1/hyperconverged_types.go.
 func openShift() Profile {
 	return Profile{
-		Name: "openshift", ConcurrentDrains: 1,
+		Name: "openshift-4.22", ConcurrentDrains: 1,
 		kubeVirt: []string{`
 metadata: {labels: {app.kubernetes.io/managed-by: hco-operator}}
 spec:
@@ -66,10 +66,27 @@ spec:
   configuration:
     evictionStrategy: LiveMigrate
     vmRolloutStrategy: LiveUpdate
-    developerConfiguration: {featureGates: [HotplugVolumes], disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes]}`},
+    developerConfiguration:
+      featureGates: [HotplugVolumes]
+      disabledFeatureGates: [RebootPolicy, DeclarativeHotplugVolumes, ExternalNetResourceInjection]`},
 		classes: []storageClass{{name: "ceph-rbd", modes: []string{manyBlock, onceBlock, onceFilesystem}}},
 		rules:   []rule{dropInsecureSkipVerify, requireLauncherSCC},
 	}
+}
+
+// openShift5 is OpenShift Virtualization 5.0, with CDI 1.66. It follows hyperconverged-cluster-operator v1.19.1, which
+// disables every beta gate that it does not enable.
+func openShift5() Profile {
+	p := openShift()
+	p.Name = "openshift-5.0"
+	p.rules = []rule{requireLauncherSCC}
+	p.kubeVirt = append(p.kubeVirt, `
+spec:
+  configuration:
+    developerConfiguration:
+      featureGates: [CPUManager, Snapshot, HostDevices, DeclarativeHotplugVolumes, RebootPolicy, ExternalNetResourceInjection]
+      disabledFeatureGates: [ImageVolume, PasstBinding, NodeRestriction]`)
+	return p
 }
 
 // upgradedOpenShift was installed as 4.18. Its HyperConverged resource has kept the default of disableSerialConsoleLog
@@ -82,29 +99,47 @@ func upgradedOpenShift() Profile {
 	return p
 }
 
-// harvester follows Harvester v1.8.2: deploy/charts/harvester for KubeVirt and the classes, command_pre_drain in
+// harvester19 follows Harvester v1.9.1: deploy/charts/harvester for KubeVirt and the classes, command_pre_drain in
 // package/upgrade/upgrade_node.sh, and volumeToPVCMappings in pkg/controller/master/backup/backup.go.
-func harvester() Profile {
+func harvester19() Profile {
 	return Profile{
-		Name: "harvester", UpgradesByTaint: true, ConcurrentDrains: 1, BacksUpOnlyClaims: true,
+		Name: "harvester-1.9", UpgradesByTaint: true, ConcurrentDrains: 1, BacksUpOnlyClaims: true,
 		kubeVirt: []string{`
 spec:
   workloadUpdateStrategy: {workloadUpdateMethods: [LiveMigrate]}
   configuration:
     vmStateStorageClass: vmstate-persistence
     vmRolloutStrategy: LiveUpdate
-    developerConfiguration: {featureGates: [DeclarativeHotplugVolumes], disabledFeatureGates: [RebootPolicy]}`},
+    additionalGuestMemoryOverheadRatio: "1.5"
+    developerConfiguration:
+      featureGates: [CPUManager, DeclarativeHotplugVolumes, HostDevices]
+      disabledFeatureGates: [RebootPolicy, ExternalNetResourceInjection]`},
 		classes: []storageClass{
 			{name: "harvester-longhorn", modes: []string{manyBlock, onceBlock}},
 			{name: "vmstate-persistence", modes: []string{onceBlock}},
 		},
 		rules: []rule{
 			dropInsecureSkipVerify, restoreRunStrategy, requireSATAForEmptyDrives, requireKnownNetworks, protectClaimsOfVMs,
+			manageNodeAffinity,
 			// longhorn-manager v1.11.0, webhook/resources/volumeattachment/validator.go: the second node is for a migration.
 			limitAttachments(2),
 		},
 		controllers: []controller{storeRunStrategies},
 	}
+}
+
+// harvester110 follows the same files of Harvester v1.10.0, whose rules have not changed. It has KubeVirt 1.9, and disables most
+// of its beta gates.
+func harvester110() Profile {
+	p := harvester19()
+	p.Name = "harvester-1.10"
+	p.kubeVirt = append(p.kubeVirt, `
+spec:
+  configuration:
+    developerConfiguration:
+      featureGates: [CPUManager, HostDevices]
+      disabledFeatureGates: [ExternalNetResourceInjection, ImageVolume, NodeRestriction, PasstBinding, RebootPolicy, Snapshot]`)
+	return p
 }
 
 // k3s is upstream's KubeVirt on the class of k3s 0362e38, manifests/local-storage.yaml, for which CDI knows no modes. Its

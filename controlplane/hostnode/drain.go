@@ -1,4 +1,4 @@
-package quorum
+package hostnode
 
 import (
 	"slices"
@@ -7,7 +7,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	scheduling "k8s.io/component-helpers/scheduling/corev1"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -73,11 +72,11 @@ func MustEvacuate(node *corev1.Node, pod *corev1.Pod) bool {
 	})
 }
 
-// ReopenedNode returns a copy of the node as it will be after its drain.
-func ReopenedNode(node *corev1.Node) *corev1.Node { return withoutTaints(node, drainTaintKeys) }
+// Reopened returns a copy of the node as it will be after its drain.
+func Reopened(node *corev1.Node) *corev1.Node { return withoutTaints(node, drainTaintKeys) }
 
-// NodeForLatecomers returns a copy of the node without what [LatecomerTolerations] tolerate.
-func NodeForLatecomers(node *corev1.Node) *corev1.Node {
+// ForLatecomers returns a copy of the node without what [LatecomerTolerations] tolerate.
+func ForLatecomers(node *corev1.Node) *corev1.Node {
 	return withoutTaints(node, maintenanceTaintKeys)
 }
 
@@ -113,13 +112,4 @@ func IsLatecomer(pod *corev1.Pod) bool {
 func ToleratesCordon(pod *corev1.Pod) bool {
 	cordon := corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
 	return scheduling.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, &cordon, true)
-}
-
-// CheckTolerations finds a problem if the VM's next pod may return to the node that this one, which may be nil, is evicted
-// from. The detail completes a sentence about the member.
-func CheckTolerations(pod *corev1.Pod) problem.Problem {
-	if pod == nil || !ToleratesCordon(pod) || IsLatecomer(pod) {
-		return problem.None
-	}
-	return problem.New(problem.ToleratesCordon, "tolerates a cordon and would be rescheduled to the same node", "remove that toleration and restart it")
 }
