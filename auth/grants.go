@@ -51,7 +51,7 @@ func NewMachineGrants(machines ...MachineRef) Grants {
 	g := Grants{machines: slices.Compact(sorted)}
 	var key []byte
 	for _, m := range g.machines {
-		key = append(append(append(append(key, '.'), m.ID()...), '/'), m.UID...) // no chassis begins with a dot
+		key = append(append(append(append(key, '!'), m.ID()...), '/'), m.UID...) // no chassis has this character
 	}
 	g.key = string(key)
 	return g
@@ -62,7 +62,7 @@ func NewNamespaceGrants(namespaces []string, machines ...MachineRef) Grants {
 	g := NewMachineGrants(machines...)
 	g.namespaces = slices.Compact(slices.Sorted(slices.Values(namespaces)))
 	for _, namespace := range g.namespaces {
-		g.key += ":" + namespace // no chassis has a colon
+		g.key += "," + namespace // no chassis has a comma
 	}
 	return g
 }

@@ -75,11 +75,12 @@ func memoryCollection(_ *Service, m *System, _ map[string]string) (resource, err
 }
 
 func memoryResource(_ *Service, m *System, vars map[string]string) (resource, error) {
-	if vars["MemoryId"] != memoryModule {
+	id := vars["MemoryId"]
+	if id != memoryModule && id != legacyHardwareID {
 		return nil, ErrNotFound
 	}
 	return memory{
-		head:       newHead(systemURI(m.ID)+"/Memory/"+memoryModule, schemaMemory, "Memory"),
+		head:       newHead(systemURI(m.ID)+"/Memory/"+id, schemaMemory, "Memory"),
 		MemoryType: "DRAM", CapacityMiB: optional(m.MemoryMiB), VolatileMiB: optional(m.MemoryMiB), Status: statusOK,
 	}, nil
 }

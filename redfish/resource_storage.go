@@ -74,6 +74,9 @@ func storageCollection(_ *Service, m *System, _ map[string]string) (resource, er
 }
 
 func storageResource(_ *Service, m *System, vars map[string]string) (resource, error) {
+	if vars["StorageId"] == legacyHardwareID {
+		return newLegacyStorage(m), nil
+	}
 	bus := Bus(vars["StorageId"])
 	disks, err := disksOn(m, bus)
 	if err != nil {
@@ -143,6 +146,9 @@ func driveLinks(uri string, disks []Disk) []link {
 }
 
 func driveResource(_ *Service, m *System, vars map[string]string) (resource, error) {
+	if vars["StorageId"] == legacyHardwareID {
+		return findLegacyDrive(m, vars["DriveId"])
+	}
 	disk, err := findDisk(m, vars["StorageId"], vars["DriveId"])
 	if err != nil {
 		return nil, err

@@ -110,7 +110,7 @@ type ChassisDataVolume struct {
 // VMSelector matches VMs that have all Labels and, if Names is set, one of those names.
 type VMSelector struct {
 	Labels map[string]string `yaml:"labels"`
-	Names  []string          `yaml:"names"`
+	Names  nameList          `yaml:"names"`
 
 	// none is set if an empty list of names is the only criterion.
 	none bool
@@ -118,8 +118,17 @@ type VMSelector struct {
 
 // Authentication configures logins.
 type Authentication struct {
-	Users      []User     `yaml:"users"`
-	Kubernetes Kubernetes `yaml:"kubernetes"`
+	Users        []User       `yaml:"users"`
+	Kubernetes   Kubernetes   `yaml:"kubernetes"`
+	RateLimiting RateLimiting `yaml:"rate_limiting"`
+}
+
+// RateLimiting is accepted and has no effect: the server's own lockout cannot be tuned or turned off.
+type RateLimiting struct {
+	Enabled       ignored `yaml:"enabled"`
+	MaxAttempts   ignored `yaml:"max_attempts"`
+	Window        ignored `yaml:"window"`
+	BlockDuration ignored `yaml:"block_duration"`
 }
 
 // Kubernetes enables login with Kubernetes tokens, authorized by RBAC.
@@ -133,7 +142,7 @@ type Kubernetes struct {
 type User struct {
 	Username string   `yaml:"username"`
 	Password Password `yaml:"password"`
-	Chassis  []string `yaml:"chassis"`
+	Chassis  nameList `yaml:"chassis"`
 	// Role applies to the granted chassis. It is Operator if omitted; the loader sets an empty one to ReadOnly.
 	Role auth.Role `yaml:"role"`
 }
@@ -157,7 +166,7 @@ type CDI struct {
 // UploadProxy is accepted and has no effect.
 type UploadProxy struct {
 	ServiceName string   `yaml:"service_name"`
-	Namespaces  []string `yaml:"namespaces"`
+	Namespaces  nameList `yaml:"namespaces"`
 	Port        int      `yaml:"port"`
 	Timeout     int      `yaml:"timeout"`
 }
@@ -273,11 +282,23 @@ func (s *Server) Proxies() []netip.Prefix {
 	return proxies
 }
 
+// nameList is a list that the legacy implementation also reads from text with commas.
+type nameList []string
+
+// UnmarshalText makes an empty list of empty text.
+func (l *nameList) UnmarshalText(text []byte) error {
+	*l = strings.FieldsFunc(string(text), func(r rune) bool { return r == ',' })
+	return nil
+}
+
 // Duration is written as in Go: 30s, 2m, 1h30m.
 type Duration time.Duration
 
-// UnmarshalText rejects a number without a unit.
+// UnmarshalText rejects a number without a unit. Empty text keeps the default.
 func (d *Duration) UnmarshalText(text []byte) error {
+	if len(text) == 0 {
+		return nil
+	}
 	parsed, err := time.ParseDuration(string(text))
 	if err != nil {
 		return errors.New(`must be a duration like "30s" or "2m"`)

@@ -19,6 +19,9 @@ func (d *decoder) checkEmptyValues(c *Config) {
 	for i := range c.Authentication.Users {
 		d.checkRole(&c.Authentication.Users[i], fmt.Sprintf("authentication.users[%d].role", i))
 	}
+	if path := "authentication.rate_limiting"; d.has(path) {
+		d.warnings.append(Problem{Path: path, Text: "has no effect; the server's own lockout always applies", HasNoSecret: true})
+	}
 	d.checkSources(&c.DataVolume.Sources, "datavolume.sources")
 	d.checkSources(&c.Events.Destinations, "events.destinations")
 	if k := &c.Authentication.Kubernetes; k.Enabled && len(k.Audiences) == 0 {

@@ -72,9 +72,9 @@ func TestProblemsAreSortedByLine(t *testing.T) {
 func TestEveryKeyInQuotes(t *testing.T) {
 	c, warnings, err := Load(Source{Path: "testdata/quoted.yaml", Strict: true})
 	require.NoError(t, err)
-	require.Len(t, warnings, 2)
+	require.Len(t, warnings, 3)
 	require.Equal(t, "chassis[1].vm_selector (line 30): is empty, so the chassis has every VM of the namespace", warnings[0].String())
-	require.Equal(t, "authentication.users[2].role", warnings[1].Path)
+	require.Equal(t, "authentication.users[2].role", warnings[2].Path)
 	require.Equal(t, &Config{
 		Server: Server{
 			Host: "::", Port: 9443, TrustedProxies: []string{"10.2.0.0/16"}, TestMode: true,
@@ -220,9 +220,9 @@ func TestProblemsNameKeyAndLine(t *testing.T) {
 			[]string{`chassis[1].name (line 3): "a" is used twice`},
 		},
 		"chassis name and namespace": {
-			chassis("- {name: A_b, namespace: n}\n- {name: b}\n"),
+			chassis("- {name: a/b, namespace: n}\n- {name: b}\n"),
 			[]string{
-				`chassis[0].name (line 2): must be 1 to 63 characters of a-z, 0-9 and -, not "A_b"`,
+				`chassis[0].name (line 2): must be 1 to 63 letters, digits and characters of -._~$&+:=@, not "a/b"`,
 				`chassis[1].namespace (line 3): is required`,
 			},
 		},

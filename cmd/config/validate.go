@@ -16,7 +16,8 @@ import (
 )
 
 var (
-	// Chassis names appear in URIs, and namespaces are DNS labels.
+	// A chassis name needs no escaping in a URI. auth.Grants builds its keys from the characters that are left.
+	chassisPattern = regexp.MustCompile(`^[A-Za-z0-9._~$&+:=@-]{1,63}$`)
 	labelPattern   = regexp.MustCompile(`^[a-z0-9-]{1,63}$`)
 	networkPattern = regexp.MustCompile(`^([a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*$`)
 	userPattern    = regexp.MustCompile(`^[A-Za-z0-9_-]{1,63}$`)
@@ -118,15 +119,15 @@ func (p *Problems) checkName(path, name string, pattern *regexp.Regexp, rule str
 }
 
 func (c *Config) validateChassis(p *Problems) {
-	const labelRule = "1 to 63 characters of a-z, 0-9 and -"
+	const chassisRule = "1 to 63 letters, digits and characters of -._~$&+:=@"
 	seen := map[string]bool{}
 	for i := range c.Chassis {
 		chassis, path := &c.Chassis[i], fmt.Sprintf("chassis[%d]", i)
-		if p.checkName(path+".name", chassis.Name, labelPattern, labelRule) && seen[chassis.Name] {
+		if p.checkName(path+".name", chassis.Name, chassisPattern, chassisRule) && seen[chassis.Name] {
 			p.add(path+".name", "%q is used twice", chassis.Name)
 		}
 		seen[chassis.Name] = true
-		p.checkName(path+".namespace", chassis.Namespace, labelPattern, labelRule)
+		p.checkName(path+".namespace", chassis.Namespace, labelPattern, "1 to 63 characters of a-z, 0-9 and -")
 		chassis.DataVolume.validate(p, path+".datavolume")
 		if slices.Contains(chassis.VMSelector.Names, "") {
 			p.add(path+".vm_selector.names", "a name is empty")

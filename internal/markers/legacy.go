@@ -4,7 +4,7 @@ package markers
 const (
 	// LegacyOnce is "enabled" while a one-time boot override is pending.
 	LegacyOnce = "redfish.boot.once"
-	// LegacyImport names the object that is importing the CD image.
+	// LegacyImport names the object that is importing the CD image, or is pending-TIME until there is one.
 	LegacyImport = "importing.redfish/cdrom0"
 	// LegacyPower is the reset type that waits for the import.
 	LegacyPower = "power-after-import.redfish"
@@ -24,6 +24,8 @@ const (
 	LegacyPolicy = "redfish.boot.once.original-reboot-policy"
 	// LegacyImage is the URL of the image in the CD.
 	LegacyImage = "virtual-media.redfish/cdrom0"
+	// LegacyImportFailed names the pod that has failed to import that image. The PVC stays attached, and has no usable content.
+	LegacyImportFailed = "import-failed.redfish/cdrom0"
 )
 
 // LegacyOwner is the label on legacy pods and PVCs that names their VM.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -40,6 +41,10 @@ type legacyState struct {
 	// once sets a one-time CD override. power, if set, is a reset that waits for the import.
 	once  bool
 	power string
+	// failed marks the import as failed. The PVC stays attached.
+	failed bool
+	// isAccepted marks another import, which has no pod yet.
+	isAccepted bool
 	// noRebootPolicy imitates a KubeVirt that dropped the field.
 	noRebootPolicy bool
 }
@@ -103,8 +108,13 @@ func (e legacyState) mutateVM(vm *virtv1.VirtualMachine, pvcName string) {
 			spec.Domain.RebootPolicy = new(virtv1.RebootPolicyTerminate)
 		}
 	}
-	if e.content == "" {
+	if e.failed {
+		annotations["import-failed.redfish/cdrom0"] = "copy-iso"
+	} else if e.content == "" {
 		labels[markers.LegacyImport] = "copy-iso"
+	}
+	if e.isAccepted {
+		labels[markers.LegacyImport] = "pending-1700000000"
 	}
 	if e.power != "" {
 		labels[markers.LegacyPower] = e.power
@@ -126,7 +136,7 @@ func legacyMarkers(vm *virtv1.VirtualMachine) []string {
 	var found []string
 	for _, name := range []string{
 		markers.LegacyOnce, markers.LegacyImport, markers.LegacyPower, markers.LegacyEnabled, markers.LegacyTarget, markers.LegacyMode,
-		markers.LegacyOrders, markers.LegacyVMI, markers.LegacyPolicy, markers.LegacyImage,
+		markers.LegacyOrders, markers.LegacyVMI, markers.LegacyPolicy, markers.LegacyImage, "import-failed.redfish/cdrom0",
 	} {
 		_, label := vm.Labels[name]
 		_, annotation := vm.Annotations[name]
@@ -157,6 +167,8 @@ func (c *flowClient) requireState(t *testing.T, boot string, inserted bool) {
 var adoptionFlows = map[string]func(t *testing.T, c *flowClient){
 	"imported image with a one-time override":        adoptOverride,
 	"running import with a pending start":            adoptRunningImport,
+	"failed import":                                  adoptFailedImport,
+	"next import, accepted after a failed one":       adoptAcceptedImport,
 	"eject and replace the image of a running VM":    ejectLegacyMedia,
 	"insert while the guest still has the old image": insertBesideLegacyMedia,
 	"boot another image":                             bootImageOverLegacyMedia,
@@ -228,6 +240,32 @@ func adoptRunningImport(t *testing.T, c *flowClient) {
 	c.waitOverrideConsumed(t)
 	c.waitRunning(t)
 	c.cleanUp(t)
+}
+
+func adoptFailedImport(t *testing.T, c *flowClient) {
+	c.publish(waitingInstaller)
+	c.applyLegacyState(t, legacyState{failed: true})
+	harness.Eventually(t, func() bool { return !slices.Contains(legacyMarkers(c.vm(t)), markers.LegacyImage) }, "the state is adopted")
+	c.requireState(t, "Disabled None", false)
+	require.Empty(t, legacyMarkers(c.vm(t)))
+	require.Equal(t, http.StatusAccepted, c.insert(t, c.id(), c.image()).Status, "the image is imported again")
+	c.setOverride(t, "Once", "Cd")
+	c.reset(t, "On")
+	c.finishInstall(t, "reboot")
+	c.waitBoots(t, "on:cd", "reboot:root")
+	harness.Eventually(t, func() bool {
+		_, err := c.kube.CoreV1().PersistentVolumeClaims(c.namespace).Get(t.Context(), c.name+legacyPVCSuffix, metav1.GetOptions{})
+		return apierrors.IsNotFound(err)
+	}, "the legacy PVC is deleted")
+}
+
+// The legacy implementation has answered an InsertMedia, but its worker has not begun.
+func adoptAcceptedImport(t *testing.T, c *flowClient) {
+	c.publish(waitingInstaller)
+	c.applyLegacyState(t, legacyState{failed: true, isAccepted: true, once: true, power: "On"})
+	c.waitAdopted(t)
+	c.finishInstall(t, "reboot")
+	c.waitBoots(t, "on:cd", "reboot:root")
 }
 
 func ejectLegacyMedia(t *testing.T, c *flowClient) {

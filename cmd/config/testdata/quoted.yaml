@@ -29,6 +29,7 @@ chassis:
     service_account: "sa"
     vm_selector:
 authentication:
+  rate_limiting: {enabled: "true", max_attempts: "10", window: "5m", block_duration: "15m"}
   users:
     - username: "admin"
       password: "plain-password"

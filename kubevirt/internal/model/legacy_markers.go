@@ -35,6 +35,7 @@ func (w *wireMeta) legacyMarkers() LegacyMarkers {
 		{markers.LegacyEnabled, w.Annotations.Enabled}, {markers.LegacyTarget, w.Annotations.Target}, {markers.LegacyMode, w.Annotations.Mode},
 		{markers.LegacyOrders, w.Annotations.Orders}, {markers.LegacyVMI, w.Annotations.VMI},
 		{markers.LegacyPolicy, w.Annotations.Policy}, {markers.LegacyImage, w.Annotations.Image},
+		{markers.LegacyImportFailed, w.Annotations.Failed},
 	} {
 		if a.value != nil {
 			list = append(list, LegacyMarker{false, a.name, *a.value})

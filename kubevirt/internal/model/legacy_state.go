@@ -114,9 +114,12 @@ func (l *LegacyState) convertMedium(m *Machine) {
 		Version: MediumVersion, VM: m.VM.UID, ID: m.legacyTaskID(markers.LegacyImage), Insertion: m.NextInsertion(redfish.MediaCd),
 		State: MediaReady, Image: image, Since: m.LegacySince.UTC(), Verify: medium.VerifySetting(), LegacyPVC: pvc,
 	}
-	if importing {
+	failedPod, _ := m.VM.LegacyMarkers.value(markers.LegacyImportFailed)
+	if importing { // that may be the next attempt after a failure
 		l.CD.State = MediaImporting
 		l.CD.BootPermit = record.BootPermit{Phase: record.ImageUnselected, FromInsertMedia: true}
+	} else if failedPod != "" {
+		l.CD = l.CD.AsFailed(remedy.Without("the legacy implementation could not download it"), m.LegacySince)
 	}
 }
 
@@ -232,9 +235,10 @@ var powerOnResets = []redfish.ResetType{
 func (l *LegacyState) convertPendingStart(m *Machine) {
 	resetType, present := m.VM.LegacyMarkers.value(markers.LegacyPower)
 	_, importing := m.VM.LegacyMarkers.value(markers.LegacyImport)
+	lacksImage := importing && l.CD == nil || l.CD != nil && l.CD.State == MediaFailed
 	switch {
 	case !present:
-	case m.PendingStart.IsWaiting(), m.IsActive() && !m.IsStopping(), importing && l.CD == nil, !slices.Contains(powerOnResets, redfish.ResetType(resetType)):
+	case m.PendingStart.IsWaiting(), m.IsActive() && !m.IsStopping(), lacksImage, !slices.Contains(powerOnResets, redfish.ResetType(resetType)):
 		l.Dropped = append(l.Dropped, markers.LegacyPower)
 	default:
 		l.PendingStart = &record.PendingStart{

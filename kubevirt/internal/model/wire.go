@@ -64,6 +64,7 @@ type wireLegacyAnnotations struct {
 	VMI     *string `json:"redfish.boot.once.vmi-uid"`
 	Policy  *string `json:"redfish.boot.once.original-reboot-policy"`
 	Image   *string `json:"virtual-media.redfish/cdrom0"`
+	Failed  *string `json:"import-failed.redfish/cdrom0"`
 }
 
 type WireVM struct {
