@@ -182,10 +182,23 @@ test-lab-flows: ## test the Redfish service on the lab, with feature gates on an
 	LAB=1 $(TEST) -run ^TestLab ./test/e2e
 	LAB=1 LAB_GATES=off $(TEST) -run '^TestLab(Flows|BootsAnImage|ChangesDiscs)' ./test/e2e
 
+# A creation, a drain, a rollout, a replacement, and the comparison of the predicted pods with KubeVirt's.
+MAIN_FLOWS = TheMinimalExampleBecomes|ConcurrentDrainsAreSerialized|AChangeIsRolledOut|ReplaceMovesAMember|PredictedPod
+
+# The argument is a minor version of KubeVirt.
+define test-release
+LAB_KUBEVIRT=$(1) $(TEST) ./test/contract
+LAB_KUBEVIRT=$(1) $(MAKE) test-lab-contract test-lab-flows
+LAB_KUBEVIRT=$(1) LAB=1 $(TEST) -run '^Test($(MAIN_FLOWS))' ./test/controlplane
+endef
+
 .PHONY: test-lab-older
-test-lab-older: ## run the contract tests on the simulator and the lab, and the flows on the lab, all with KubeVirt 1.8
-	LAB_KUBEVIRT=1.8 $(TEST) ./test/contract
-	LAB_KUBEVIRT=1.8 $(MAKE) test-lab-contract test-lab-flows
+test-lab-older: ## run the contract tests, the flows and the controller's main flows with KubeVirt 1.8
+	$(call test-release,1.8)
+
+.PHONY: test-lab-newer
+test-lab-newer: ## run the same with KubeVirt 1.10 on Kubernetes 1.36
+	$(call test-release,1.10)
 
 .PHONY: test-lab-guides
 test-lab-guides: ## run the commands of the guides and the control plane tutorial on the lab

@@ -1,12 +1,14 @@
 package kubevirt
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -110,6 +112,30 @@ func TestRefusedForceOffRestoresTheGracePeriod(t *testing.T) {
 	err := b.tryReset(t, "node-0", redfish.ResetForceOff)
 	require.ErrorIs(t, err, redfish.ErrUnavailable)
 	require.ErrorContains(t, err, "nightly")
+	require.Equal(t, before, s.liveNode0(t))
+}
+
+func TestGracePeriodIsRestoredAfterTheRequestHasTimedOut(t *testing.T) {
+	t.Parallel()
+	s := startCluster(t)
+	ctx, timeOut := context.WithCancel(t.Context())
+	defer timeOut()
+	var stops atomic.Int64
+	b, _ := s.startReplicaWith(t, MediaOptions{}, intercept(func(r *http.Request) *apierrors.StatusError {
+		if !isStop(r) {
+			return nil
+		}
+		if stops.Add(1) == 1 {
+			s.setInProgress(t, "node-0", "snapshot", true)
+		} else {
+			timeOut()
+		}
+		return nil
+	}))
+	b.waitForNode0(t, isOn)
+	before := s.liveNode0(t)
+	_, _, err := b.systemNamed(t, "node-0").Reset(ctx, redfish.ResetForceOff, nil)
+	require.ErrorIs(t, err, redfish.ErrUnavailable)
 	require.Equal(t, before, s.liveNode0(t))
 }
 

@@ -49,9 +49,10 @@ type Options struct {
 	Listen string
 	// Fleet holds the initial objects. See DefaultFleet, ParseFleet and Generate.
 	Fleet Fleet
-	// KubeVirt is the release to simulate: "1.9" (default), "1.8" or "1.7". In 1.8 the feature gates RebootPolicy and
-	// DeclarativeHotplugVolumes are off by default, and a forced restart deletes the launcher pod. 1.7 also drops the
-	// rebootPolicy field silently, and keeps the RestartRequired condition until the VM stops.
+	// KubeVirt is the release to simulate: "1.9" (default), "1.10", "1.8" or "1.7". 1.10 fills in a missing serial number and
+	// UUID at every write of a VM. In 1.8 the feature gates RebootPolicy and DeclarativeHotplugVolumes are off by default,
+	// and a forced restart deletes the launcher pod. 1.7 also drops the rebootPolicy field silently, and keeps the
+	// RestartRequired condition until the VM stops.
 	KubeVirt string
 	// CDI is the release to simulate: "1.66" (default), "1.65" or "1.64". 1.65 drops insecureSkipVerify from HTTP
 	// sources, and 1.64 also drops checksum.

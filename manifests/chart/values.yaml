@@ -102,6 +102,9 @@ rbac:
   tokenReviews: false
   # Namespaces in which the server may get Secrets, for per-VM credentials.
   vmCredentialNamespaces: []
+  # Fields of a VM that one of your mutating webhooks changes when the server updates it, named as in the server's refusal,
+  # such as template.spec.tolerations. The server may then change them too. See docs/design/security.md.
+  vmWebhookFields: []
   # Admission policies that only warn and audit, for a cluster whose mutating webhooks make one deny the real requests.
   # See docs/design/security.md.
   auditOnlyPolicies: []

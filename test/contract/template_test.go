@@ -107,7 +107,7 @@ func TestGateDisabledLater(t *testing.T) {
 	})
 	s.row("an empty tray in the VMI blocks a forced restart since 1.9", func(s *testNS) {
 		s.merge(vms, "restarted", withoutTray)
-		want := map[string]string{"1.8": "202", "1.9": denied}[harness.KubeVirtRelease()]
+		want := map[string]string{"1.8": "202", "1.9": denied, "1.10": denied}[harness.KubeVirtRelease()]
 		require.Equal(s, want, s.callVerb("restarted", "restart grace 0"))
 	})
 }

@@ -137,8 +137,13 @@ func (l *launcherLab) start(samples ...string) error {
 			disks++
 		}
 	}
-	created := vm.DeepCopy()
-	if err := l.client.Create(l.ctx(), created); err != nil {
+	template := vm.Spec.Template.DeepCopy()
+	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
+	vmi.Namespace, vmi.Name = vm.Namespace, vm.Name
+	if err := l.client.Create(l.ctx(), vmi, client.DryRunAll); err != nil { // KubeVirt checks more of a VMI than of a VM
+		return err
+	}
+	if err := l.client.Create(l.ctx(), vm.DeepCopy()); err != nil {
 		return err
 	}
 	l.specs[vm.Name] = sampleVM{vm, samples}

@@ -18,14 +18,15 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
 )
 
-// The chart has its defaults, and a release name and a namespace of its own.
+// The chart has its defaults apart from two admitted fields, and a release name and a namespace of its own.
 func TestLabHelmConfinesTheServer(t *testing.T) {
 	yieldShippedRole(t)
 	served, other := newEmptySpace(t), newEmptySpace(t)
 	// The other tests of the chart may still be deleting their namespace.
 	home := newEmptySpace(t).Name
 	runHelm(t, home, "install", "confined", chartDir, "--set", "image.repository="+imageRepository+",namespaces={"+served.Name+"}",
-		"--set", "controller.enabled=false,server.replicas=0")
+		"--set", "controller.enabled=false,server.replicas=0",
+		"--set", "rbac.vmWebhookFields={labels.example.com/team,template.spec.schedulerName}")
 	t.Cleanup(func() { runHelm(t, home, "uninstall", "confined") })
 	c := newConfinement(t, home, served, other)
 

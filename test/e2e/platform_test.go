@@ -24,9 +24,9 @@ type platform struct {
 var platforms = []platform{
 	{"HCO 1.17", sim.Options{KubeVirt: "1.7", CDI: "1.64", Gates: map[string]bool{"HotplugVolumes": true}}},
 	{"HCO 1.18", sim.Options{KubeVirt: "1.8", CDI: "1.65", Gates: map[string]bool{"HotplugVolumes": true}}},
-	{"HCO main", sim.Options{KubeVirt: "1.9", CDI: "1.66", Gates: map[string]bool{"RebootPolicy": false}}},
 	{"Harvester 1.8", sim.Options{KubeVirt: "1.7", CDI: "1.64", Gates: map[string]bool{"DeclarativeHotplugVolumes": true}, Harvester: true}},
-	{"KubeVirt 1.9", sim.Options{KubeVirt: "1.9", CDI: "1.66", Gates: map[string]bool{"RebootPolicy": true}}},
+	{"Harvester 1.10", sim.Options{KubeVirt: "1.9", CDI: "1.65", Gates: map[string]bool{"RebootPolicy": false}, Harvester: true}},
+	{"KubeVirt 1.10", sim.Options{KubeVirt: "1.10", CDI: "1.66", Gates: map[string]bool{"RebootPolicy": true}}},
 	{"Harvester with RebootPolicy", sim.Options{KubeVirt: "1.9", CDI: "1.66", Gates: map[string]bool{"RebootPolicy": true}, Harvester: true}},
 }
 

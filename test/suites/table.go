@@ -56,7 +56,7 @@ var suites = []suite{
 		paths: "controlplane vmpolicy kubevirt/importer" + mediaCode + notTests +
 			"test/controlplane/platform_* test/internal/platform test/internal/harness test/fixture test/iso"},
 	{target: "test-real-preflight", minutes: 5, partOf: "test-real", // EPYC
-		paths: "controlplane/preflight controlplane/capacity" + notTests + "test/internal/planted test/real/verdict_test.go"},
+		paths: "controlplane/preflight controlplane/capacity controlplane/hostnode" + notTests + "test/internal/planted test/real/verdict_test.go"},
 	{target: "soak-rollout", minutes: 5, // Xeon
 		paths: "cmd/cli/serve manifests/base/server" + notTests + "test/soak"},
 	{target: "soak-random", minutes: 5, // Xeon
@@ -79,10 +79,13 @@ var suites = []suite{
 		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/podforward"},
 	{target: "soak-service", minutes: 16, // Xeon
 		paths: "test/soak"},
-	{target: "test-lab-older", minutes: 19, // EPYC
-		paths: "kubevirt/version.go test/lab/programs/kubevirt-1.8.*"},
 	{target: "test-target-processes", minutes: 20, // EPYC
 		paths: "controlplane/target cmd/cli/replace" + notTests + "test/controlplane/realtarget_* test/internal/targetcluster"},
+	{target: "test-lab-older", minutes: 24, // estimate
+		paths: "kubevirt/version.go controlplane/capacity/launcher*" + notTests + "test/lab/programs/kubevirt-1.8.*"},
+	{target: "test-lab-newer", minutes: 24, // estimate
+		paths: "controlplane/capacity/launcher* manifests/chart/templates/server/vm-policy.yaml" + notTests +
+			"test/lab/programs/kubevirt-1.10.*"},
 	{target: "race", minutes: 24, // Xeon
 		paths: "internal/parallel" + notTests},
 	{target: "fuzz", minutes: 24, // Xeon

@@ -39,7 +39,7 @@ type simulatorOptions struct {
 // addSimulatorFlags registers the flags of o. Call complete after parsing.
 func addSimulatorFlags(flags *pflag.FlagSet, o *simulatorOptions) (complete func() error) {
 	var gates map[string]string
-	flags.StringVar(&o.KubeVirt, "kubevirt", "", "Simulate this `RELEASE` of KubeVirt: 1.9, 1.8 or 1.7. The default is 1.9.")
+	flags.StringVar(&o.KubeVirt, "kubevirt", "", "Simulate this `RELEASE` of KubeVirt: 1.7, 1.8, 1.9 or 1.10. The default is 1.9.")
 	flags.StringVar(&o.CDI, "cdi", "", "Simulate this `RELEASE` of CDI: 1.66, 1.65 or 1.64. The default is 1.66.")
 	flags.StringToStringVar(&gates, "gates", nil,
 		"Set these feature `GATES` of the simulated KubeVirt, such as RebootPolicy=false,DeclarativeHotplugVolumes=true.")

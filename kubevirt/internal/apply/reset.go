@@ -86,6 +86,8 @@ func (c *Client) awaitSafeKill(ctx context.Context, planned *model.Machine) bool
 	})
 }
 
+const restoreTimeout = 10 * time.Second
+
 // RestoreGracePeriod undoes what a refused forced stop has left behind: virt-api sets the VMI's grace period to 0 before
 // it updates the VM, so the next graceful shutdown would cut the power. The service may not patch VMIs, so it asks for a
 // stop with the original period, which is refused at the same point. It reports whether that stop was accepted after all.
@@ -96,6 +98,9 @@ func (c *Client) RestoreGracePeriod(ctx context.Context, before *model.Machine) 
 	if !before.IsActive() || before.VMI.Hardware.GracePeriod == 0 || !isShortened(c.Store.Get(before.Key)) {
 		return false
 	}
+	// The request may be out of time by now, and nothing else would repair the VMI.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), restoreTimeout)
+	defer cancel()
 	if live, err := c.ReadLive(ctx, before); err != nil || !isShortened(live) {
 		return false
 	}

@@ -52,6 +52,21 @@
   {{- fail "controller.apiServerCIDRs has no effect, because networkPolicy.enabled is false" }}
 {{- end }}
 
+{{- /* The parts are those of server/vm-policy.yaml. With the fields below, the server could give a guest more than its media. */}}
+{{- $parts := list "metadata" "spec" "template.metadata" "template.spec" "domain" "chassis" "cpu" "features" "firmware" }}
+{{- $attaching := list
+  `devices\..*` `domain\.devices` `firmware\.(acpi|kernelBoot)` `status\..*` `spec\.(dataVolumeTemplates|instancetype|preference|template)`
+  `template\.spec\.(accessCredentials|domain|networks|resourceClaims|serviceAccountName|utilityVolumes|virtualMachineState|volumes)`
+  `template\.annotations\.(hooks\.kubevirt\.io|.*cni\.cncf\.io|.*multus-cni\.io)/.*` `annotations\.harvesterhci\.io/volumeClaimTemplates` }}
+{{- range .Values.rbac.vmWebhookFields }}
+  {{- if regexMatch (printf "^(%s)$" (join "|" $attaching)) . }}
+    {{- fail (printf "rbac.vmWebhookFields cannot admit %s, because it can attach volumes, networks, devices or sidecars; exclude the server's account from that webhook instead" .) }}
+  {{- end }}
+  {{- if not (regexMatch (printf `^((%s)\.[A-Za-z]+|(template\.)?(labels|annotations)\.[\w./-]+)$` (join "|" $parts)) .) }}
+    {{- fail (printf "rbac.vmWebhookFields has %q: name the field as the server's refusal does, such as template.spec.tolerations or labels.team" .) }}
+  {{- end }}
+{{- end }}
+
 {{- /* The chart derives other objects from these settings, so a variable must not override them. */}}
 {{- $valueOf := dict
   "KUBEVIRT_REDFISH_CONSOLE_ENABLED" "console.enabled"
@@ -90,7 +105,7 @@
 {{- $known := list "*" }}
 {{- range include "kubevirt-redfish.chassis" . | fromJsonArray }}{{ $known = append $known .name }}{{ end }}
 {{- range $user := $users }}
-  {{- range .chassis }}
+  {{- range kindIs "string" .chassis | ternary (splitList "," (toString .chassis)) .chassis }}
     {{- if not (has . $known) }}
       {{- fail (printf "config.authentication.users grants %s the unknown chassis %q" $user.username .) }}
     {{- end }}

@@ -28,6 +28,7 @@ metadata:
   namespace: cp1
   annotations:
     # Schedules VMs only on nodes that have the bridge. Remove it if the nodes do not run bridge-marker.
+    # With upstream KubeVirt 1.9 or later, it has an effect only if you install the network-resources-injector.
     k8s.v1.cni.cncf.io/resourceName: bridge.network.kubevirt.io/br-machines
 spec:
   config: |

@@ -26,7 +26,7 @@ func (v *Virt) AdmitCreate(t *resource.Type, d *store.Draft) error {
 	case resource.VirtualMachines:
 		return v.admitVM(d, func(vm *vmObject) {
 			if vm.Spec.Template != nil {
-				setVMDefaults(&vm.Spec.Template.Spec)
+				v.setVMDefaults(&vm.Spec.Template.Spec)
 			}
 		})
 	case resource.Namespaces:
@@ -72,13 +72,17 @@ func (v *Virt) admitVMUpdate(d *store.Draft, old *store.Object) error {
 	if err := v.admitHarvester(d, old); err != nil {
 		return err
 	}
-	if err := v.admitVM(d, nil); err != nil {
+	var mutate func(*vmObject)
+	if v.Release.kubeVirt.fillsFirmware {
+		mutate = func(vm *vmObject) { v.setVMDefaults(&vm.Spec.Template.Spec) }
+	}
+	if err := v.admitVM(d, mutate); err != nil {
 		return err
 	}
 	return admitClientInProgress(d, old)
 }
 
-func setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
+func (v *Virt) setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	if s.Architecture == "" {
 		s.Architecture = architecture
 	}
@@ -90,6 +94,9 @@ func setVMDefaults(s *kubevirtv1.VirtualMachineInstanceSpec) {
 	}
 	if s.Domain.Firmware.UUID == "" {
 		s.Domain.Firmware.UUID = uuid.NewUUID()
+	}
+	if s.Domain.Firmware.Serial == "" && v.Release.kubeVirt.fillsFirmware {
+		s.Domain.Firmware.Serial = string(uuid.NewUUID())
 	}
 }
 

@@ -37,6 +37,8 @@ type kubeVirtRelease struct {
 	keepsRestartRequired bool
 	// restartDeletesPod means that a forced restart deletes the launcher pod, and leaves the VMI's grace period as it is.
 	restartDeletesPod bool
+	// fillsFirmware means that every write of a VM gives it the serial number and the UUID that it lacks.
+	fillsFirmware bool
 }
 
 type cdiRelease struct {
@@ -44,10 +46,12 @@ type cdiRelease struct {
 	missingFields map[reflect.Type][]string
 }
 
-// Supported releases, newest first.
+// Supported releases, each list with its default first.
 var (
 	kubeVirtReleases = []kubeVirtRelease{
 		{version: "v1.9.0", built: "2026-07-28T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false}},
+		{version: "v1.10.0", built: "2026-11-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false},
+			fillsFirmware: true},
 		{version: "v1.8.0", built: "2026-03-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: false, DeclarativeHotplugGate: false, HotplugGate: false},
 			restartDeletesPod: true},
 		{version: "v1.7.0", built: "2025-11-01T00:00:00Z", gates: map[string]bool{DeclarativeHotplugGate: false, HotplugGate: false},
@@ -60,7 +64,7 @@ var (
 	}
 )
 
-// ParseRelease looks up releases by major and minor version, such as "1.9". An empty version selects the newest.
+// ParseRelease looks up releases by major and minor version, such as "1.9". An empty version selects the default.
 func ParseRelease(kubeVirt, cdi string) (Release, error) {
 	k, err := findRelease("KubeVirt", kubeVirtReleases, func(r kubeVirtRelease) string { return r.version }, kubeVirt)
 	if err != nil {

@@ -127,7 +127,7 @@ func (v *Virt) SeedVM(vm *vmObject) error {
 		return err
 	}
 	if vm.Spec.Template != nil {
-		setVMDefaults(&vm.Spec.Template.Spec)
+		v.setVMDefaults(&vm.Spec.Template.Spec)
 		if err := guest.Check(vm.Spec.Template.ObjectMeta.Annotations); err != nil {
 			return fmt.Errorf("template: %w", err)
 		}

@@ -14,6 +14,7 @@
           'annotations': vm.metadata.?annotations.orValue({}),
           'spec': vm.spec,
           'template.metadata': vm.spec.template.?metadata.orValue({}),
+          'template.labels': vm.spec.template.?metadata.?labels.orValue({}),
           'template.annotations': vm.spec.template.?metadata.?annotations.orValue({}),
           'template.spec': vm.spec.template.spec,
           'domain': vm.spec.template.spec.domain,
@@ -40,9 +41,9 @@
             'kubevirt-redfish.io/stopped-run-strategy', 'kubevirt-redfish.io/bmc-credentials-owner', 'harvesterhci.io/vmRunStrategy',
             'redfish.boot.source.override.enabled', 'redfish.boot.source.override.target', 'redfish.boot.source.override.mode',
             'redfish.boot.once.original-config', 'redfish.boot.once.vmi-uid', 'redfish.boot.once.original-reboot-policy',
-            'virtual-media.redfish/cdrom0'],
+            'virtual-media.redfish/cdrom0', 'import-failed.redfish/cdrom0'],
           'spec': ['runStrategy', 'running', 'template', 'dataVolumeTemplates'],
-          'template.metadata': ['annotations'],
+          'template.metadata': ['labels', 'annotations'],
           'template.annotations': ['kubevirt-redfish.io/boot-record'],
           'template.spec': ['domain', 'volumes'],
           'domain': ['chassis', 'cpu', 'devices', 'features', 'firmware', 'rebootPolicy'],
@@ -55,7 +56,8 @@
         }
     # Harvester recomputes the memory of such a VM.
     - {name: passthrough, expression: "variables.before['devices'].exists(field, field in ['gpus', 'hostDevices'])"}
-    # What the API server and the webhooks of KubeVirt, kubemacpool and Harvester change during anybody's update.
+    # What the API server and the webhooks of KubeVirt, kubemacpool and Harvester change during anybody's update. Since 1.10,
+    # KubeVirt fills in a missing serial number and UUID.
     - name: mutated
       expression: |-
         {
@@ -66,16 +68,21 @@
           'domain': variables.passthrough ? ['machine', 'memory', 'resources'] : ['machine'],
           'cpu': ['cores', 'maxSockets', 'sockets', 'threads'],
           'features': ['acpi'],
+          'firmware': ['serial', 'uuid'].filter(field, variables.before['firmware'][?field].orValue('') == ''),
           'interface': ['macAddress', 'binding', 'bridge', 'masquerade']
         }
-    # For each part, the changed fields that are in neither table.
+    # What other webhooks change, from the chart's value rbac.vmWebhookFields.
+    - name: admitted
+      expression: |-
+        {{ .Values.rbac.vmWebhookFields | default list | toJson }}
+    # For each part, the changed fields that are in none of these.
     - name: denied
       expression: |-
         variables.after.map(part,
           (variables.before[part].map(field, field) + variables.after[part].filter(field, !(field in variables.before[part]))).filter(field,
             variables.before[part][?field] != variables.after[part][?field] &&
             !(field in variables.written[?part].orValue([])) && !(field in variables.mutated[?part].orValue([]))
-          ).map(field, part + '.' + string(field)).join(', '))
+          ).map(field, part + '.' + string(field)).filter(name, !(name in variables.admitted)).join(', '))
     - {name: drives, expression: "['kubevirt-redfish-cd', 'kubevirt-redfish-usb']"}
     - {name: volumes, expression: "variables.parts.map(vm, vm['template.spec'].?volumes.orValue([]))"}
     - {name: disks, expression: "variables.parts.map(vm, vm['devices'].?disks.orValue([]))"}
@@ -87,7 +94,8 @@
   validations:
     - message: the server changes only the power, boot and media settings of a VM
       messageExpression: |-
-        'the server changes only the power, boot and media settings of a VM, not ' + variables.denied.filter(names, names != '').join(', ')
+        'the server changes only the power, boot and media settings of a VM, not ' + variables.denied.filter(names, names != '').join(', ') +
+        '. If a mutating webhook has changed that, list it in the Helm value rbac.vmWebhookFields'
       expression: variables.denied.all(names, names == '')
     # A restore or a clone leaves a volume of another name in a drive, which the server may rewrite as a dataVolume.
     - message: the server attaches only the volumes of its media
