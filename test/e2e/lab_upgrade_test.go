@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"k8s.io/apimachinery/pkg/labels"
+	appsv1 "k8s.io/api/apps/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/internal/harness"
@@ -92,12 +92,14 @@ func TestLabDoctorNoticesAnUpgradeThatLeftTheOldProgram(t *testing.T) {
 // versionCheck returns doctor's line about versions. All pods of a Deployment get the log of the one that runs.
 func (r *release) versionCheck(t *testing.T) string {
 	t.Helper()
+	for _, p := range []*localPod{r.server, r.controller} {
+		// Newer versions of Kubernetes give each pod its node's zone as a label, so they cannot be selected by all labels.
+		selector := appsv1.DefaultDeploymentUniqueLabelKey + "=" + p.Pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]
+		kubectl(t, "annotate", "pods", "-n", releaseNamespace, "--selector", selector, "--overwrite",
+			"lab.kubevirt-redfish.io/log="+text.Prefix(p.Log.String(), 32<<10))
+	}
 	var line string
 	harness.Eventually(t, func() bool {
-		for _, p := range []*localPod{r.server, r.controller} { // a rollout may still be creating pods
-			kubectl(t, "annotate", "pods", "-n", releaseNamespace, "--selector", labels.FormatLabels(p.Pod.Labels), "--overwrite",
-				"lab.kubevirt-redfish.io/log="+text.Prefix(p.Log.String(), 32<<10))
-		}
 		doctor := harness.Product(t).Start(t, nil, "doctor", "--kubeconfig", lab.cluster.Kubeconfig, "-n", releaseNamespace)
 		doctor.Exit(t)
 		line = regexp.MustCompile(`(?m)^\w+ +version: .*`).FindString(doctor.Out.String())
