@@ -287,7 +287,7 @@ type nameList []string
 
 // UnmarshalText makes an empty list of empty text.
 func (l *nameList) UnmarshalText(text []byte) error {
-	*l = strings.FieldsFunc(string(text), func(r rune) bool { return r == ',' })
+	*l = strings.FieldsFunc(string(text), func(r rune) bool { return r == ',' || r == ' ' })
 	return nil
 }
 

@@ -14,7 +14,7 @@ const legacyFile = `
 server: {host: 0.0.0.0, port: 8443, workers: 16, test_mode: false, tls: {enabled: false, cert_file: /tls/a.crt, key_file: /tls/a.key}}
 system_id_convention: enhanced
 chassis:
-  - {name: Rack_1.east, namespace: east, service_account: bmc, description: East, vm_selector: {labels: {bmc: true}, names: "a,b"}}
+  - {name: Rack_1.east, namespace: east, service_account: bmc, description: East, vm_selector: {labels: {bmc: true}, names: "a, b"}}
   - {name: "lab@2:$&+=~", namespace: west, service_account: bmc}
 authentication:
   users:

@@ -119,7 +119,7 @@ func (l Launcher) machineType() string {
 	}
 	return cmp.Or(
 		ptr.Deref(l.spec.Domain.Machine, kubevirtv1.Machine{}).Type,
-		l.config().MachineType, //nolint:staticcheck // KubeVirt still prefers it
+		l.config().MachineType, // deprecated, but KubeVirt still prefers it
 		ptr.Deref(configured, kubevirtv1.ArchSpecificConfiguration{}).MachineType,
 		builtIn)
 }

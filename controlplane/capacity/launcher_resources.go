@@ -143,16 +143,26 @@ func (l Launcher) emulatorCPUs() int64 {
 	}
 }
 
+func (l Launcher) hugepages() *kubevirtv1.Hugepages {
+	return ptr.Deref(l.spec.Domain.Memory, kubevirtv1.Memory{}).Hugepages
+}
+
+const noOvercommit = 100
+
+// overcommit returns the guest's memory as a percentage of the request that KubeVirt derives from it.
+func (l Launcher) overcommit() int64 {
+	isReserved := l.cpu().DedicatedCPUPlacement || l.hugepages() != nil
+	if l.stated().Requests[memory] > 0 || isReserved && vmpolicy.IsKubeVirtAtLeast(l.kubeVirt, 10) {
+		return noOvercommit
+	}
+	return int64(cmp.Or(l.developerConfig().MemoryOvercommit, noOvercommit))
+}
+
 func (l Launcher) setMemory(r Resources) {
 	guest := vmpolicy.GuestMemory(&l.spec.Domain)
-	hugepages := ptr.Deref(l.spec.Domain.Memory, kubevirtv1.Memory{}).Hugepages
-	isDedicated := l.cpu().DedicatedCPUPlacement
-	overcommit := int64(cmp.Or(l.developerConfig().MemoryOvercommit, 100))
-	if (isDedicated || hugepages != nil) && vmpolicy.IsKubeVirtAtLeast(l.kubeVirt, 10) {
-		overcommit = 100
-	}
-	request, limit := cmp.Or(r.Requests[memory], guest*100/overcommit), r.Limits[memory]
-	if isDedicated {
+	hugepages := l.hugepages()
+	request, limit := cmp.Or(r.Requests[memory], guest*noOvercommit/l.overcommit()), r.Limits[memory]
+	if l.cpu().DedicatedCPUPlacement {
 		limit = request
 	}
 	var inHugepages int64

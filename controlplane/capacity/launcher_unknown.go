@@ -9,6 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // knownFields names, by their parent, the fields of a VMI's spec that a [Launcher] accounts for, or that do not affect where a
@@ -101,6 +103,10 @@ func (l Launcher) Unknown() Unknown {
 		if plugin := plugins[name]; plugin.SidecarImage != "" || plugin.ComputeResourceOverhead != nil {
 			unknown.add("the binding plugin "+name, nic.Name)
 		}
+	}
+	// Before 1.10, the pod then requests only a part of the guest's pages, and is invalid unless that is a whole number.
+	if l.hugepages() != nil && l.overcommit() != noOvercommit {
+		unknown.add("hugepages with KubeVirt's memoryOvercommit", vmpolicy.GuestMemory(&l.spec.Domain))
 	}
 	if class := l.config().DefaultRuntimeClass; class != "" {
 		unknown.add("KubeVirt's defaultRuntimeClass", class)

@@ -17,7 +17,7 @@ func tightNodes() objects {
 	nodes := objects{}
 	for _, name := range []string{"a", "b", "c", "d"} {
 		nodes["Node /"+name] = `{metadata: {labels: {kubevirt.io/cpumanager: "true"}},
-  status: {allocatable: {cpu: 8500m, memory: 16900Mi, example.com/gpu: 1}}}`
+  status: {allocatable: {cpu: 8500m, memory: 16900Mi, example.com/gpu: 1, hugepages-1Gi: 16Gi}}}`
 	}
 	return nodes
 }
@@ -55,7 +55,10 @@ func TestHostsAreJudgedByThePodThatKubeVirtCreates(t *testing.T) {
 		"TPM":                {withDomain("dedicatedCPUs: true, memory: 16400Mi, ", "devices: {tpm: {}}"), Failed, "lacks memory"},
 		"overcommit in 1.9":  {overcommit("v1.9.0"), Passed, "12.47Gi"},
 		"overcommit in 1.10": {overcommit("v1.10.0"), Failed, "18.47Gi"},
-		"refused resize":     {objects{"Pod foreign/foreign": refusedResize}, Passed, ""},
+		"overcommitted hugepages": {
+			overcommit("v1.9.0").and(objects{planeKey: "spec: {hugepages: 1Gi}"}), Warning, "hugepages with KubeVirt's memoryOvercommit",
+		},
+		"refused resize": {objects{"Pod foreign/foreign": refusedResize}, Passed, ""},
 		"obsolete host model": {
 			objects{"Node /a": "metadata: {labels: {node-labeller.kubevirt.io/obsolete-host-model: 'true'}}"}, Warning, "a is not selected",
 		},

@@ -301,6 +301,7 @@ func TestBadValuesAreRefused(t *testing.T) {
 		"rbac: {vmWebhookFields: [template.spec.networks]}":                                     "cannot admit",
 		"rbac: {vmWebhookFields: [devices.disks]}":                                              "cannot admit",
 		"rbac: {vmWebhookFields: [devices.gpus]}":                                               "cannot admit",
+		"rbac: {vmWebhookFields: [template.labels.sidecar.istio.io/inject]}":                    "cannot admit",
 		"rbac: {vmWebhookFields: [status.volumeRequests]}":                                      "cannot admit",
 		"rbac: {vmWebhookFields: [template.annotations.k8s.v1.cni.cncf.io/networks]}":           "cannot admit",
 		"rbac: {vmWebhookFields: [spec.template.spec.tolerations]}":                             "as the server's refusal does",

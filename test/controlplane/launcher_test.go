@@ -62,7 +62,9 @@ func TestPredictedPodIsTheOneThatKubeVirtCreates(t *testing.T) {
 			}
 		}
 		for random, started := rand.New(rand.NewPCG(uint64(seed), 0)), 0; started < seededPerConfig; {
-			if l.start(pickSamples(random)...) == nil { // some samples exclude each other
+			samples := pickSamples(random)
+			// Some samples exclude each other, and before 1.10 there is no prediction for overcommitted hugepages.
+			if vm, err := l.build(samples...); err == nil && len(l.launcher(vm).Unknown()) == 0 && l.start(samples...) == nil {
 				started++
 			}
 		}
@@ -116,18 +118,18 @@ func (l *launcherLab) configure(patch string) (restore func()) {
 	return restore
 }
 
-// start creates the VM of a member with these samples in its spec, unless the CRD, the controller or KubeVirt would refuse it.
-func (l *launcherLab) start(samples ...string) error {
+// build returns the VM of a member with these samples in its spec, unless the CRD or the controller would refuse that.
+func (l *launcherLab) build(samples ...string) (*kubevirtv1.VirtualMachine, error) {
 	l.created++
 	object, err := l.tryCreate(l.manifest(fmt.Sprint("cp", l.created), append([]string{"{replicas: 1, start: true}"}, samples...)...), client.DryRunAll)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var plane v1alpha1.VirtualizedControlPlane
 	require.NoError(l, runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &plane))
 	vm, err := vmpolicy.Machine(&plane, 0, vmpolicy.Capabilities{EmptyTray: true})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	vm.Labels, vm.OwnerReferences, vm.Spec.Template.ObjectMeta.Labels = nil, nil, nil // so that the controller ignores it
 	disks := 0
@@ -136,6 +138,15 @@ func (l *launcherLab) start(samples ...string) error {
 			volume.DataVolume.Name = fmt.Sprint("disk-", disks)
 			disks++
 		}
+	}
+	return vm, nil
+}
+
+// start creates that VM, unless KubeVirt refuses it.
+func (l *launcherLab) start(samples ...string) error {
+	vm, err := l.build(samples...)
+	if err != nil {
+		return err
 	}
 	template := vm.Spec.Template.DeepCopy()
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: template.ObjectMeta, Spec: template.Spec}

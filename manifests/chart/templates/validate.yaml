@@ -57,6 +57,7 @@
 {{- $attaching := list
   `devices\..*` `domain\.devices` `firmware\.(acpi|kernelBoot)` `status\..*` `spec\.(dataVolumeTemplates|instancetype|preference|template)`
   `template\.spec\.(accessCredentials|domain|networks|resourceClaims|serviceAccountName|utilityVolumes|virtualMachineState|volumes)`
+  `template\.(labels|annotations)\.(sidecar\.)?istio\.io/.*`
   `template\.annotations\.(hooks\.kubevirt\.io|.*cni\.cncf\.io|.*multus-cni\.io)/.*` `annotations\.harvesterhci\.io/volumeClaimTemplates` }}
 {{- range .Values.rbac.vmWebhookFields }}
   {{- if regexMatch (printf "^(%s)$" (join "|" $attaching)) . }}
