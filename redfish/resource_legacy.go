@@ -21,7 +21,9 @@ type legacyDrive struct {
 // newLegacyStorage has the disks of all buses, also those of unknown size.
 func newLegacyStorage(m *System) resource {
 	uri := storageURI(m.ID, legacyHardwareID)
-	return legacyStorage{head: newHead(uri, schemaStorage, "Storage"), Drives: driveLinks(uri, m.Disks), DriveCount: len(m.Disks), Status: statusOK}
+	return legacyStorage{
+		head: newHead(uri, schemaStorage, "Storage"), Drives: driveLinks(uri, m.Disks), DriveCount: len(m.Disks), Status: statusOK,
+	}
 }
 
 func findLegacyDrive(m *System, id string) (resource, error) {

@@ -86,7 +86,8 @@ func (l Launcher) Affinity() *corev1.Affinity {
 	}
 	affinity := cmp.Or(l.spec.Affinity.DeepCopy(), &corev1.Affinity{})
 	nodes := cmp.Or(affinity.NodeAffinity, &corev1.NodeAffinity{})
-	required := cmp.Or(nodes.RequiredDuringSchedulingIgnoredDuringExecution, &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}})
+	anyNode := &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{{}}}
+	required := cmp.Or(nodes.RequiredDuringSchedulingIgnoredDuringExecution, anyNode)
 	notObsolete := corev1.NodeSelectorRequirement{Key: kubevirtv1.NodeHostModelIsObsoleteLabel, Operator: corev1.NodeSelectorOpDoesNotExist}
 	for i := range required.NodeSelectorTerms {
 		term := &required.NodeSelectorTerms[i]
@@ -96,7 +97,7 @@ func (l Launcher) Affinity() *corev1.Affinity {
 	return affinity
 }
 
-// cpuManagerLabel is the older one if the version is unknown, because the nodes of later versions have both.
+// cpuManagerLabel is the older one if the version is unknown, because nodes have that up to 1.9.
 func (l Launcher) cpuManagerLabel() string {
 	if vmpolicy.IsKubeVirtAtLeast(l.kubeVirt, 8) {
 		return kubevirtv1.CPUManager

@@ -79,7 +79,8 @@ func (f *Facts) checkNodesAlone() (_ Result, summary string) {
 	case have == want:
 		return Warning.Because("There is no spare node for a member to move to during a drain or an outage.").WithFix(fixRoom), summary
 	default:
-		return Warning.Because("%d members share %d domains of %s, so one failure can take down several.", want, have, key).WithFix(fixRoom), summary
+		return Warning.Because("%d members share %d domains of %s, so one failure can take down several.", want, have, key).
+			WithFix(fixRoom), summary
 	}
 }
 

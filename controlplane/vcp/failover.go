@@ -143,7 +143,7 @@ func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.S
 	var running []string
 	var stranded text.Groups
 	isStranded := false
-	// worst leaves out the members that a maintenance has taken a node from, unless their disks would keep them down anyway.
+	// worst leaves out a member that is only short of a node under maintenance, so it is Fits if that explains them all.
 	worst := capacity.Fits
 	for _, m := range g.Members {
 		short, isRunning := shortages[capacity.Member{Plane: g.Key(), VM: m.Name}]

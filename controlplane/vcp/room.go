@@ -49,7 +49,7 @@ func (s *scope) roomHold(ctx context.Context, m *quorum.Member) (step, error) {
 	doubt := m.Name + " is left as it is, because it might not start with the new spec: "
 	added := capacity.LauncherOfVM(s.desired[m.Name], kubeVirt).Unknown().Since(capacity.LauncherOfVM(m.VM, kubeVirt).Unknown())
 	if len(added) > 0 && s.Plane.Annotations[markers.Confirm] != s.podToken() {
-		problem := doubt + "it is unknown what its pod needs for " + added.String() + "; take that back"
+		problem := doubt + "it is unknown what its pod needs for " + added.String() + "; remove that from the spec"
 		return s.hold(v1alpha1.ReasonConfirmationRequired, problem, s.podToken(), nil), nil
 	}
 	lack, err := s.checkRoom(ctx, m, kubeVirt)

@@ -106,7 +106,7 @@
 {{- $known := list "*" }}
 {{- range include "kubevirt-redfish.chassis" . | fromJsonArray }}{{ $known = append $known .name }}{{ end }}
 {{- range $user := $users }}
-  {{- range kindIs "string" .chassis | ternary (splitList "," (toString .chassis)) .chassis }}
+  {{- range kindIs "string" .chassis | ternary (splitList "," (toString .chassis | nospace)) .chassis }}
     {{- if not (has . $known) }}
       {{- fail (printf "config.authentication.users grants %s the unknown chassis %q" $user.username .) }}
     {{- end }}
