@@ -113,10 +113,11 @@ func newFleet(t *testing.T, objects []*unstructured.Unstructured) sim.Fleet {
 		if isOwnedByVM(object) {
 			object.SetOwnerReferences(nil) // it would be garbage-collected before the VM exists
 		}
-		if object.GetKind() == "Node" { // the captured ones had no kubelet to report their resources
+		if object.GetKind() == "Node" { // the captured ones had neither a kubelet nor a virt-handler to describe them
 			status, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fixture.Node(0).Status)
 			require.NoError(t, err)
 			require.NoError(t, unstructured.SetNestedField(object.Object, status["allocatable"], "status", "allocatable"))
+			require.NoError(t, unstructured.SetNestedField(object.Object, "true", "metadata", "labels", "machine-type.node.kubevirt.io/q35"))
 		}
 		if data, ok := object.Object["stringData"].(map[string]any); ok {
 			for key, value := range data {

@@ -1,6 +1,7 @@
 package virt
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -46,12 +47,15 @@ type cdiRelease struct {
 	missingFields map[reflect.Type][]string
 }
 
-// Supported releases, each list with its default first.
+// The defaults are what the newest OpenShift Virtualization ships.
+const defaultKubeVirt, defaultCDI = "1.9", "1.66"
+
+// Supported releases, newest first.
 var (
 	kubeVirtReleases = []kubeVirtRelease{
-		{version: "v1.9.0", built: "2026-07-28T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false}},
 		{version: "v1.10.0", built: "2026-11-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false},
 			fillsFirmware: true},
+		{version: "v1.9.0", built: "2026-07-28T00:00:00Z", gates: map[string]bool{RebootPolicyGate: true, DeclarativeHotplugGate: true, HotplugGate: false}},
 		{version: "v1.8.0", built: "2026-03-01T00:00:00Z", gates: map[string]bool{RebootPolicyGate: false, DeclarativeHotplugGate: false, HotplugGate: false},
 			restartDeletesPod: true},
 		{version: "v1.7.0", built: "2025-11-01T00:00:00Z", gates: map[string]bool{DeclarativeHotplugGate: false, HotplugGate: false},
@@ -66,11 +70,11 @@ var (
 
 // ParseRelease looks up releases by major and minor version, such as "1.9". An empty version selects the default.
 func ParseRelease(kubeVirt, cdi string) (Release, error) {
-	k, err := findRelease("KubeVirt", kubeVirtReleases, func(r kubeVirtRelease) string { return r.version }, kubeVirt)
+	k, err := findRelease("KubeVirt", kubeVirtReleases, func(r kubeVirtRelease) string { return r.version }, cmp.Or(kubeVirt, defaultKubeVirt))
 	if err != nil {
 		return Release{}, err
 	}
-	c, err := findRelease("CDI", cdiReleases, func(r cdiRelease) string { return r.version }, cdi)
+	c, err := findRelease("CDI", cdiReleases, func(r cdiRelease) string { return r.version }, cmp.Or(cdi, defaultCDI))
 	return Release{k, c}, err
 }
 
@@ -78,7 +82,7 @@ func findRelease[R any](product string, all []R, version func(R) string, want st
 	var supported []string
 	for _, r := range all {
 		short := strings.TrimSuffix(strings.TrimPrefix(version(r), "v"), ".0")
-		if want == "" || want == short {
+		if want == short {
 			return r, nil
 		}
 		supported = append(supported, short)
