@@ -129,7 +129,7 @@ func TestOlderCDIDropsFields(t *testing.T) {
 func TestUnknownReleasesAndGatesAreRejected(t *testing.T) {
 	for want, o := range map[string]sim.Options{
 		`cannot simulate KubeVirt "1.6"; supported versions: 1.10, 1.9, 1.8, 1.7`: {KubeVirt: "1.6"},
-		`cannot simulate CDI "2"; supported versions: 1.66, 1.65, 1.64`:     {CDI: "2"},
+		`cannot simulate CDI "2"; supported versions: 1.66, 1.65, 1.64`:           {CDI: "2"},
 		`simulated KubeVirt v1.7.0 has no feature gate "RebootPolicy"; supported gates: DeclarativeHotplugVolumes, HotplugVolumes`: {
 			KubeVirt: "1.7", Gates: bothGates},
 	} {
