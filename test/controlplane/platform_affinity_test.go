@@ -51,7 +51,7 @@ func (p plane) waitNodeTerms(want ...string) {
 	p.waitHealthy()
 }
 
-func TestPlatformsMembersOnHarvesterHaveOnlyTheNodeTermsOfTheSpec(t *testing.T) {
+func TestMembersOnHarvesterHaveOnlyTheNodeTermsOfTheSpec(t *testing.T) {
 	const cpuManager = kubevirtv1.CPUManager
 	e := newEnv(t)
 	platform.Named("harvester-1.10").Apply(t, e.client, e.namespace)
