@@ -71,11 +71,8 @@ var (
 // Unknown holds the settings whose effect on a pod is not predicted. It has their values by their names.
 type Unknown map[string][]any
 
-// Names returns the names in order.
-func (u Unknown) Names() []string { return slices.Sorted(maps.Keys(u)) }
-
-// String lists the names.
-func (u Unknown) String() string { return strings.Join(u.Names(), ", ") }
+// String lists the names in order.
+func (u Unknown) String() string { return strings.Join(slices.Sorted(maps.Keys(u)), ", ") }
 
 // Since returns the settings that old lacks, or has with other values.
 func (u Unknown) Since(old Unknown) Unknown {
