@@ -73,14 +73,15 @@ func collect(ctx context.Context, cache client.Reader, now time.Time, out gauges
 		return
 	}
 	collectPlanes(groups, hosts, maintenance.Requests(maintenances.Items...), out)
-	collectStalled(planes.Items, out)
+	collectCondition(planes.Items, v1alpha1.Stalled, stalledMetric, out)
+	collectCondition(planes.Items, v1alpha1.FailoverReady, failoverMetric, out)
 	collectMaintenances(maintenances.Items, now, out)
 }
 
-func collectStalled(planes []v1alpha1.VirtualizedControlPlane, out gauges) {
+func collectCondition(planes []v1alpha1.VirtualizedControlPlane, conditionType string, metric *prometheus.Desc, out gauges) {
 	for i := range planes {
-		if c := meta.FindStatusCondition(planes[i].Status.Conditions, v1alpha1.Stalled); c != nil {
-			out.set(stalledMetric, oneIf(c.Status == metav1.ConditionTrue), planes[i].Namespace, planes[i].Name, c.Reason)
+		if c := meta.FindStatusCondition(planes[i].Status.Conditions, conditionType); c != nil {
+			out.set(metric, oneIf(c.Status == metav1.ConditionTrue), planes[i].Namespace, planes[i].Name, c.Reason)
 		}
 	}
 }
@@ -101,9 +102,6 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Nodes, requests []mainte
 		out.set(failedMetric, hosts.Failed(g), g.Namespace, g.Name)
 		if g.IsInstalled() {
 			out.set(etcdMetric, oneIf(g.Unverified == ""), g.Namespace, g.Name)
-		}
-		if g.Failover != nil {
-			out.set(failoverMetric, oneIf(g.Failover.Status == metav1.ConditionTrue), g.Namespace, g.Name, g.Failover.Reason)
 		}
 		reason, blocker := g.CheckNodes()
 		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)

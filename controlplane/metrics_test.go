@@ -108,12 +108,17 @@ func TestMembersThatARefusedEvictionStopsAreNotGuardedButRaiseAlerts(t *testing.
 	require.Subset(t, scrape(t, cache), map[string]float64{"control_plane_guarded prod cp1": 0, "control_plane_guard_enabled prod cp1": 1})
 }
 
-func TestMetricsShowAStalledChange(t *testing.T) {
+func TestMetricsShowAStalledChangeAndFailoverRoom(t *testing.T) {
 	for status, want := range map[metav1.ConditionStatus]float64{metav1.ConditionTrue: 1, metav1.ConditionFalse: 0} {
 		plane := fixture.ControlPlane("cp1").Plane
-		plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Stalled, Status: status, Reason: v1alpha1.ReasonImportFailed}}
+		plane.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.Stalled, Status: status, Reason: v1alpha1.ReasonImportFailed},
+			{Type: v1alpha1.FailoverReady, Status: status, Reason: v1alpha1.ReasonRoomUsedUp},
+		}
 		cache := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(plane).Build()
-		require.Subset(t, scrape(t, cache), map[string]float64{"control_plane_stalled prod cp1 ImportFailed": want})
+		require.Subset(t, scrape(t, cache), map[string]float64{
+			"control_plane_stalled prod cp1 ImportFailed": want, "control_plane_failover_ready prod cp1 RoomUsedUp": want,
+		})
 	}
 }
 
