@@ -55,7 +55,7 @@ func Run(ctx context.Context, cluster *rest.Config, o Options) error {
 	cluster = rest.CopyConfig(cluster)
 	cluster.QPS, cluster.Burst = 100, 200
 	mgr, err := manager.New(cluster, manager.Options{
-		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace),
+		Scheme: hosting.Scheme(), Cache: hosting.CacheOptions(o.Namespace), NewCache: hosting.NewCache,
 		Metrics:        metricsserver.Options{BindAddress: o.MetricsListen, ExtraHandlers: map[string]http.Handler{"/healthz": healthz}},
 		LeaderElection: o.LeaderElection, LeaderElectionNamespace: o.Namespace, LeaderElectionID: markers.LeaderLease, LeaderElectionReleaseOnCancel: true,
 		Controller: config.Controller{ReconciliationTimeout: time.Minute},

@@ -13,7 +13,7 @@ import (
 // creation (podLabels in KubeVirt's pkg/virt-controller/services/template.go).
 
 func launcherLabels(name string, vmiLabels map[string]string) labels.Set {
-	set := labels.Set{}
+	set := make(labels.Set, len(vmiLabels)+3)
 	maps.Copy(set, vmiLabels)
 	set[kubevirtv1.AppLabel] = "virt-launcher"
 	set[kubevirtv1.DeprecatedVirtualMachineNameLabel] = name
@@ -32,6 +32,17 @@ func (m *member) intendedLabels() labels.Set {
 	maps.Copy(set, m.vm.Labels)
 	maps.Copy(set, m.template.ObjectMeta.Labels)
 	return launcherLabels(m.vm.Name, set)
+}
+
+// PossiblePodLabels returns the sets of labels by which the audit takes a PDB to be meant for a VM: those of its next pod, and
+// those that the pod would have if the VM's own labels were on the template.
+func PossiblePodLabels(vm *kubevirtv1.VirtualMachine) []labels.Set {
+	own := launcherLabels(vm.Name, vm.Labels)
+	if vm.Spec.Template == nil {
+		return []labels.Set{launcherLabels(vm.Name, nil), own}
+	}
+	m := &member{vm: vm, template: vm.Spec.Template}
+	return []labels.Set{m.nextLabels(), m.intendedLabels(), own}
 }
 
 // selects reports whether selector matches set. A nil selector matches nothing.

@@ -67,7 +67,7 @@ func (n *namespaceIndex) addBudget(b *budget) {
 		if isSelected {
 			b.selected = append(b.selected, m)
 		}
-		if isSelected || selects(selector, m.intendedLabels()) || selects(selector, launcherLabels(m.vm.Name, m.vm.Labels)) {
+		if isSelected || slices.ContainsFunc(PossiblePodLabels(m.vm), func(set labels.Set) bool { return selects(selector, set) }) {
 			m.budgets = append(m.budgets, b)
 		}
 	}

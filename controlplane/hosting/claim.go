@@ -70,7 +70,8 @@ func listClaims(ctx context.Context, r client.Reader, namespace string) (listedC
 	return listedClaims{items: list.Items, isDenied: err != nil}, nil
 }
 
-// assignTo gives each control plane the claims of its namespace.
+// assignTo gives each control plane the claims that readClaims would, and those that its VMs and VMIs use. Each member's
+// assessment goes through all of them, so they must not be those of the whole namespace.
 func (l listedClaims) assignTo(planes map[client.ObjectKey]*quorum.Objects) {
 	if l.isDenied {
 		for _, o := range planes {
@@ -78,16 +79,22 @@ func (l listedClaims) assignTo(planes map[client.ObjectKey]*quorum.Objects) {
 		}
 		return
 	}
-	byNamespace := map[string]map[string]*corev1.PersistentVolumeClaim{}
-	for key, o := range planes {
-		if byNamespace[key.Namespace] == nil {
-			byNamespace[key.Namespace] = map[string]*corev1.PersistentVolumeClaim{}
-		}
-		o.Claims = byNamespace[key.Namespace]
+	for _, o := range planes {
+		o.Claims = map[string]*corev1.PersistentVolumeClaim{}
 	}
+	named := make(map[client.ObjectKey]*corev1.PersistentVolumeClaim, len(l.items))
 	for i := range l.items {
-		if claims := byNamespace[l.items[i].Namespace]; claims != nil {
-			claims[l.items[i].Name] = &l.items[i]
+		claim := &l.items[i]
+		named[client.ObjectKeyFromObject(claim)] = claim
+		if key := KeyOf(claim); key.Name != "" && planes[key] != nil {
+			planes[key].Claims[claim.Name] = claim
+		}
+	}
+	for _, o := range planes {
+		for _, name := range append(o.ClaimNames(), usedClaims(o)...) {
+			if claim := named[client.ObjectKey{Namespace: o.Namespace, Name: name}]; claim != nil {
+				o.Claims[name] = claim
+			}
 		}
 	}
 }

@@ -2,5 +2,5 @@
 //
 // It may import controller-runtime, capacity, quorum and their imports.
 //
-// Read first: [Read] (one control plane), [Groups] (all), [CacheOptions].
+// Read first: [Read] (one control plane), [Groups] (all), [NewCache].
 package hosting

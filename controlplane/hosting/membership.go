@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // launcherLabels select the pods of all VMIs.
@@ -71,8 +73,12 @@ func addUnlabelledVMIs(ctx context.Context, r client.Reader, o *quorum.Objects, 
 	if len(wanted) == 0 {
 		return nil
 	}
+	var names []string
+	for key := range wanted {
+		names = append(names, key.String())
+	}
 	var vmis kubevirtv1.VirtualMachineInstanceList
-	if err := r.List(ctx, &vmis, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.List(ctx, &vmis, client.InNamespace(o.Namespace), lookUp(byName, names...), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("failed to list VMIs: %w", err)
 	}
 	for i := range vmis.Items {
@@ -97,7 +103,9 @@ func addUnlabelledPods(ctx context.Context, r client.Reader, o *quorum.Objects) 
 		return nil
 	}
 	var pods corev1.PodList
-	if err := r.List(ctx, &pods, client.InNamespace(o.Namespace), client.MatchingLabels(launcherLabels), client.UnsafeDisableDeepCopy); err != nil {
+	owned := lookUp(byController, text.Strings(slices.Collect(maps.Keys(wanted)))...)
+	err := r.List(ctx, &pods, client.InNamespace(o.Namespace), client.MatchingLabels(launcherLabels), owned, client.UnsafeDisableDeepCopy)
+	if err != nil {
 		return fmt.Errorf("failed to list pods: %w", err)
 	}
 	for i := range pods.Items {

@@ -71,8 +71,8 @@ func ReadEach(ctx context.Context, r client.Reader, keys ...client.ObjectKey) ([
 func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quorum.Objects, error) {
 	o := &quorum.Objects{Namespace: key.Namespace, Name: key.Name}
 	// One after the other, because this is mostly answered by a cache, for every reconcile and every eviction.
-	for _, list := range listSteps(ctx, r, o, client.MatchingLabels{markers.Cluster: key.Name}) {
-		if err := list(); err != nil {
+	for _, step := range listSteps(ctx, r, o, client.MatchingLabels{markers.Cluster: key.Name}) {
+		if err := step(); err != nil {
 			return nil, err
 		}
 	}
@@ -88,35 +88,41 @@ func readPlane(ctx context.Context, r client.Reader, key client.ObjectKey) (*quo
 	if err := addUnlabelled(ctx, r, o, planes); err != nil {
 		return nil, err
 	}
+	if err := readPDBs(ctx, r, o); err != nil {
+		return nil, err
+	}
 	if err := readClaims(ctx, r, o); err != nil {
 		return nil, err
 	}
 	return o, readVolumeAffinity(ctx, r, o)
 }
 
-// listSteps returns the independent calls that fill o with the selected objects and the PDBs of its namespace.
+// listSteps returns the independent calls that fill o with the selected objects.
 func listSteps(ctx context.Context, r client.Reader, o *quorum.Objects, selector client.ListOption) []func() error {
 	var (
 		vms  kubevirtv1.VirtualMachineList
 		vmis kubevirtv1.VirtualMachineInstanceList
 		pods corev1.PodList
-		pdbs policyv1.PodDisruptionBudgetList
 	)
-	step := func(into client.ObjectList, keep func(), options ...client.ListOption) func() error {
+	step := func(into client.ObjectList, keep func()) func() error {
 		return func() error {
-			if err := r.List(ctx, into, append(options, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy)...); err != nil {
-				return fmt.Errorf("failed to read control planes: %w", err)
-			}
-			keep()
-			return nil
+			defer keep()
+			return list(ctx, r, into, selector, client.InNamespace(o.Namespace))
 		}
 	}
 	return []func() error{
-		step(&vms, func() { o.VMs = vms.Items }, selector),
-		step(&vmis, func() { o.VMIs = vmis.Items }, selector),
-		step(&pods, func() { o.Launchers = pods.Items }, selector),
-		step(&pdbs, func() { o.PDBs = pdbs.Items }),
+		step(&vms, func() { o.VMs = vms.Items }),
+		step(&vmis, func() { o.VMIs = vmis.Items }),
+		step(&pods, func() { o.Launchers = pods.Items }),
 	}
+}
+
+// list does not copy what cached objects point to.
+func list(ctx context.Context, r client.Reader, into client.ObjectList, options ...client.ListOption) error {
+	if err := r.List(ctx, into, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
+		return fmt.Errorf("failed to read control planes: %w", err)
+	}
+	return nil
 }
 
 // listPlanes finds none if the CRD is missing.
@@ -172,9 +178,11 @@ func readEachPlane(ctx context.Context, r client.Reader, namespace string) (map[
 	all := &quorum.Objects{Namespace: namespace}
 	var planes []v1alpha1.VirtualizedControlPlane
 	var claims listedClaims
+	var pdbs policyv1.PodDisruptionBudgetList
 	steps := append(listSteps(ctx, r, all, client.HasLabels{markers.Cluster}),
 		func() (err error) { planes, err = listPlanes(ctx, r, namespace); return err },
 		func() (err error) { claims, err = listClaims(ctx, r, namespace); return err },
+		func() error { return list(ctx, r, &pdbs, client.InNamespace(namespace)) },
 	)
 	if err := parallel.Do(steps...); err != nil {
 		return nil, err
@@ -184,19 +192,19 @@ func readEachPlane(ctx context.Context, r client.Reader, namespace string) (map[
 	}
 	byKey := splitByPlane(all, planes)
 	claims.assignTo(byKey)
+	index := indexPDBs(pdbs.Items)
+	for key, o := range byKey {
+		o.PDBs = index.find(key, memberLabels(o))
+	}
 	return byKey, nil
 }
 
 // splitByPlane assigns a VMI to the control plane of its VM, and a pod to that of its VMI.
 func splitByPlane(all *quorum.Objects, planes []v1alpha1.VirtualizedControlPlane) map[client.ObjectKey]*quorum.Objects {
-	pdbs := map[string][]policyv1.PodDisruptionBudget{}
-	for _, b := range all.PDBs {
-		pdbs[b.Namespace] = append(pdbs[b.Namespace], b)
-	}
 	byKey := map[client.ObjectKey]*quorum.Objects{}
 	entry := func(key client.ObjectKey) *quorum.Objects {
 		if byKey[key] == nil {
-			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name, PDBs: pdbs[key.Namespace]}
+			byKey[key] = &quorum.Objects{Namespace: key.Namespace, Name: key.Name}
 		}
 		return byKey[key]
 	}

@@ -57,7 +57,7 @@ func listPinnedVolumes(ctx context.Context, r client.Reader) (map[string]*corev1
 	return pinned, nil
 }
 
-// setPinnedVolumes is readVolumeAffinity from a list. The control plane's Claims must cover its namespace.
+// setPinnedVolumes is readVolumeAffinity from a list. The control plane's Claims must cover usedClaims.
 func setPinnedVolumes(o *quorum.Objects, pinned map[string]*corev1.PersistentVolume) {
 	for _, name := range usedClaims(o) {
 		if claim := o.Claims[name]; claim != nil {

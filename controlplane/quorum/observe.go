@@ -26,7 +26,7 @@ type Objects struct {
 	VMs       []kubevirtv1.VirtualMachine
 	VMIs      []kubevirtv1.VirtualMachineInstance
 	Launchers []corev1.Pod
-	// PDBs holds every PDB in the namespace.
+	// PDBs holds at least those that select a member's pod or its next one, and the one with the control plane's name.
 	PDBs  []policyv1.PodDisruptionBudget
 	Nodes Nodes
 	// Claims holds, by name, the existing claims of the members' disks. If it is nil, the disks are not checked.

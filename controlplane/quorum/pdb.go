@@ -16,6 +16,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
+// maxNamedPDBs keeps a message short if many PDBs select everything.
+const maxNamedPDBs = 5
+
 // checkPDBs finds the PDBs that select the members, and what they allow.
 func (o *Objects) checkPDBs(g *Group) {
 	want := vmpolicy.MinAvailable(len(g.Members))
@@ -46,7 +49,8 @@ func (o *Objects) checkPDBs(g *Group) {
 	}
 	slices.Sort(g.PDBs)
 	if len(g.PDBs) > 1 {
-		detail := fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails", strings.Join(g.PDBs, " and "), g.Name)
+		names := strings.Join(g.PDBs[:min(len(g.PDBs), maxNamedPDBs)], " and ")
+		detail := fmt.Sprintf("PodDisruptionBudgets %s select members of %s, so every eviction fails", names, g.Name)
 		g.PDBProblem = problem.New(problem.SeveralPDBs, detail, "keep only one")
 	}
 }

@@ -1,0 +1,121 @@
+// Package fleet builds many control planes in one namespace, and serves them from memory. It is for the tests and benchmarks
+// of how a cost grows with their number.
+package fleet
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
+)
+
+const (
+	// Namespace holds all control planes.
+	Namespace = "fleet"
+	// Nodes is how many nodes they share. Their names are those of [fixture.Node].
+	Nodes = 30
+)
+
+// Name returns the name of the nth control plane.
+func Name(n int) string { return fmt.Sprint("cp", n) }
+
+// Shape changes the nth of a fleet's healthy control planes.
+type Shape func(n int, o *quorum.Objects)
+
+// Healthy changes nothing.
+func Healthy(int, *quorum.Objects) {}
+
+// Shapes holds the ways in which the control planes of a fleet may differ from the ordinary ones.
+var Shapes = map[string]Shape{
+	"healthy": Healthy,
+	"stopped": func(_ int, o *quorum.Objects) {
+		o.VMIs, o.Launchers = nil, nil
+		for i := range o.VMs {
+			o.VMs[i].Spec.RunStrategy = new(kubevirtv1.RunStrategyHalted)
+		}
+	},
+	"one member down": func(_ int, o *quorum.Objects) { o.Launchers[2].Status.Conditions = nil },
+	"without VMs":     func(_ int, o *quorum.Objects) { o.VMs, o.VMIs, o.Launchers = nil, nil, nil },
+	"unmanaged and labelled while running": func(_ int, o *quorum.Objects) {
+		o.Plane, o.PDBs[0].OwnerReferences = nil, nil
+		for i := range o.VMs {
+			o.VMs[i].OwnerReferences, o.VMs[i].Status.Created = nil, true
+			metav1.SetMetaDataAnnotation(&o.VMs[i].ObjectMeta, markers.Guard, "true")
+			delete(o.VMIs[i].Labels, markers.Cluster)
+			delete(o.Launchers[i].Labels, markers.Cluster)
+		}
+	},
+	"PDBs with expressions on other labels": func(_ int, o *quorum.Objects) {
+		for i := range o.Launchers {
+			o.Launchers[i].Labels["app"], o.Launchers[i].Labels["site"] = "etcd", o.Name
+		}
+		o.PDBs[0].Spec.Selector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
+			{Key: "app", Operator: metav1.LabelSelectorOpIn, Values: []string{"etcd", "api"}},
+			{Key: "site", Operator: metav1.LabelSelectorOpIn, Values: []string{o.Name, o.Name + "-old"}},
+			{Key: "canary", Operator: metav1.LabelSelectorOpDoesNotExist},
+		}}
+	},
+	"one PDB selects everything": func(n int, o *quorum.Objects) {
+		if n == 0 {
+			o.PDBs[0].Spec.Selector = &metav1.LabelSelector{}
+		}
+	},
+}
+
+// ControlPlane is [fixture.ControlPlane] with a name, addresses and nodes of its own.
+func ControlPlane(n int) *quorum.Objects {
+	encoded, err := json.Marshal(fixture.ControlPlane(Namespace))
+	utilruntime.Must(err)
+	renamed := strings.NewReplacer(
+		`"prod`, `"`+Name(n), "-prod-", "-"+Name(n)+"-", `"uid":"`+Namespace+`"`, `"uid":"`+Name(n)+`"`,
+		"host-0", fixture.Node(3*n%Nodes).Name, "host-1", fixture.Node((3*n+1)%Nodes).Name, "host-2", fixture.Node((3*n+2)%Nodes).Name,
+	).Replace(string(encoded))
+	o := &quorum.Objects{}
+	utilruntime.Must(json.Unmarshal([]byte(renamed), o))
+	for i := range o.VMs {
+		vm := &o.VMs[i]
+		mac := fmt.Sprintf("02:00:00:%02x:%02x:%02x", n>>8, n&0xff, i)
+		vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = mac
+		o.VMIs[i].Spec.Domain.Devices.Interfaces[0].MacAddress = mac
+		o.VMIs[i].OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(vm, kubevirtv1.VirtualMachineGroupVersionKind)}
+		o.Claims[vmpolicy.RootClaim(vm)].Labels = map[string]string{markers.Cluster: o.Name, markers.Member: vm.Name}
+	}
+	return o
+}
+
+// Objects returns the nodes, the namespace and the objects of so many control planes.
+func Objects(planes int, shape Shape) []client.Object {
+	all := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: Namespace}}}
+	for n := range Nodes {
+		all = append(all, fixture.Node(n))
+	}
+	for n := range planes {
+		o := ControlPlane(n)
+		shape(n, o)
+		if o.Plane != nil {
+			all = append(all, o.Plane)
+		}
+		all = appendEach(appendEach(appendEach(appendEach(all, o.PDBs), o.VMs), o.VMIs), o.Launchers)
+		for _, claim := range o.Claims {
+			all = append(all, claim)
+		}
+	}
+	return all
+}
+
+func appendEach[T any](all []client.Object, items []T) []client.Object {
+	for i := range items {
+		all = append(all, any(&items[i]).(client.Object))
+	}
+	return all
+}
