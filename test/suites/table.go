@@ -76,7 +76,7 @@ var suites = []suite{
 		paths: storedCode + notTests + "kubevirt redfish/*_test.go test/compat test/conformance test/contract test/e2e test/history " +
 			"test/model test/process test/soak test/fixture test/testsecret test/tier test/internal/harness test/internal/simcluster"},
 	{target: "bench", minutes: 15, // EPYC
-		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/podforward"},
+		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/fleet test/podforward controlplane/hosting"},
 	{target: "soak-service", minutes: 16, // Xeon
 		paths: "test/soak"},
 	{target: "test-target-processes", minutes: 20, // EPYC
