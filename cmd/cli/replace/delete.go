@@ -30,6 +30,35 @@ func (r *replacement) awaitsOldVM(s *state, err error) bool {
 	return !hasNewVM && kube.IsProtectedFor(err, r.Member)
 }
 
+// deleteOld checks before each step that the member's data is not needed. The disks come last, so that they are deleted
+// only after a list of etcd's members that lacks this one.
+func (r *replacement) deleteOld(ctx context.Context, s *state) error {
+	if err := s.checkPossible(); err != nil {
+		return err
+	}
+	if r.awaitsController(s) {
+		r.report("waiting for the controller to notice the replacement")
+		return r.checkControllerCanAnswer(s)
+	}
+	risk, etcdMember, nodes := r.risk(s), s.oldEtcdMember(r.record), s.oldNodes(r.record)
+	switch {
+	case risk != "":
+		r.report("waiting: " + risk)
+		return nil
+	case !isStopped(s.member):
+		r.report("stopping the VM")
+		return r.halt(ctx, s.member.VM)
+	case etcdMember != nil:
+		r.report("removing " + describeEtcdMember(etcdMember))
+		return retryExec(r.Target.RemoveEtcdMember(ctx, s.target.pod, etcdMember.ID))
+	case len(nodes) > 0:
+		r.report("deleting Node " + nodes[0].Name)
+		return r.Target.DeleteNode(ctx, &nodes[0])
+	default:
+		return r.deleteNext(ctx, s)
+	}
+}
+
 // deleteNext deletes the VM once no volume is left that can be deleted before it.
 func (r *replacement) deleteNext(ctx context.Context, s *state) error {
 	isDeletingDisks := false

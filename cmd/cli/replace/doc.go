@@ -5,5 +5,5 @@
 // step follows from the objects of both clusters and a record on the control plane, so a replacement resumes after any
 // interruption. It boots the new VM through package vm, and changes the target cluster through package kubeadm.
 //
-// Read first: [Run], planQueue, replacement.step, replacement.risk.
+// Read first: [Run], planQueue, handlers, replacement.risk.
 package replace

@@ -16,31 +16,9 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-// install boots the image only from a stopped VM, so that it never interrupts an installer.
-func (r *replacement) install(ctx context.Context, s *state) error {
-	m, stage := s.member, r.record.Stage
-	wantsBoot := r.Boot != nil && !m.Installed && stage != member.StageBooted
-	switch {
-	case wantsBoot && isBooting(m.VM) && !isStopped(m):
-		r.report("waiting for the boot that an earlier run has requested; to cancel it, power the VM off")
-		return nil
-	case wantsBoot && r.mayStop(s) && !isStopped(m):
-		r.report("stopping the new VM to boot it from the ISO")
-		return r.halt(ctx, m.VM)
-	case stage == member.StageDeleting:
-		r.report("has a new VM and " + describeNewDisks(s.Plane))
-		return r.advance(ctx, s, member.StageCreated)
-	case r.mustStart(s):
-		return r.start(ctx, s)
-	case wantsBoot && isStopped(m):
-		return r.boot(ctx, isBooting(m.VM))
-	case wantsBoot:
-		r.report("is running, so the ISO will not be booted again")
-		return r.advance(ctx, s, member.StageBooted)
-	default:
-		r.reportWait(s)
-		return nil
-	}
+func (r *replacement) awaitNewVM() error {
+	r.report("waiting for the controller to create the new VM; see the conditions of " + r.plane)
+	return nil
 }
 
 func describeNewDisks(plane *v1alpha1.VirtualizedControlPlane) string {
@@ -48,11 +26,6 @@ func describeNewDisks(plane *v1alpha1.VirtualizedControlPlane) string {
 		return "new disks, with the image of rootDisk"
 	}
 	return "blank disks"
-}
-
-// mustStart reports whether the new VM has its system from an image, so that no installer will power it on.
-func (r *replacement) mustStart(s *state) bool {
-	return r.Boot == nil && member.HasImage(s.Plane) && r.record.Stage == member.StageCreated
 }
 
 func (r *replacement) start(ctx context.Context, s *state) error {
@@ -65,17 +38,33 @@ func (r *replacement) start(ctx context.Context, s *state) error {
 	})
 }
 
-func (r *replacement) reportWait(s *state) {
-	if r.Boot == nil && !s.member.Installed && r.record.Stage == member.StageCreated && !r.invited {
+// awaitInstaller says only once what the user can do, because the lines of the wait come in between.
+func (r *replacement) awaitInstaller(s *state) error {
+	if !r.invited {
 		r.invited = true
 		r.report("an installer such as Metal3 should provision it now; or run the command again with --iso")
 	}
+	return r.awaitHealth(s)
+}
+
+func (r *replacement) awaitHealth(s *state) error {
 	provisioned := meta.FindStatusCondition(s.Plane.Status.Conditions, v1alpha1.Provisioned)
 	if provisioned != nil && provisioned.Reason == v1alpha1.ReasonImportFailed {
 		r.report("waiting: " + text.Printable(provisioned.Message))
-		return
+		return nil
 	}
 	r.report("waiting: " + s.group.Describe(s.member, time.Time{}))
+	return nil
+}
+
+func (r *replacement) awaitEarlierBoot() error {
+	r.report("waiting for the boot that an earlier run has requested; to cancel it, power the VM off")
+	return nil
+}
+
+func (r *replacement) stopForBoot(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
+	r.report("stopping the new VM to boot it from the ISO")
+	return r.halt(ctx, vm)
 }
 
 // boot stops the VM after a failure, so that the next run boots it again.
@@ -101,11 +90,42 @@ func (r *replacement) boot(ctx context.Context, wasBooting bool) error {
 	}
 }
 
-// mayStop reports whether the new VM is stopping anyway, or only spec.start has powered it on, with new disks.
-func (r *replacement) mayStop(s *state) bool {
-	return isHalted(s.member.VM) || r.record.Stage == member.StageDeleting && s.Plane.Spec.Start
-}
-
 func isBooting(vm *kubevirtv1.VirtualMachine) bool {
 	return record.IsBootActionRunning(vm.Annotations[record.BootActionAnnotation], string(vm.UID))
+}
+
+// finish ends the installation of a healthy member. It asks etcd if it can, because a guest is also healthy if it has not
+// joined, or has created a cluster of its own.
+func (r *replacement) finish(ctx context.Context, s *state) error {
+	if r.Target == nil {
+		return hosting.FinishReplacement(ctx, r.client, s.Plane, s.member.VM)
+	}
+	if s.target == nil { // during the installation, the target cluster has had nothing to say and enough to do
+		if err := r.readTarget(ctx, s); err != nil {
+			return err
+		}
+	}
+	if problem := s.target.joinProblem(s.member); problem != "" {
+		r.report("waiting: " + problem)
+		return nil
+	}
+	r.report("etcd lists it as a healthy voter")
+	if r.Eject != nil {
+		if err := r.Eject(ctx, r.key()); err != nil {
+			return err
+		}
+	}
+	if err := hosting.MarkReplacement(ctx, r.client, s.member.VM, &r.record); err != nil {
+		return err
+	}
+	return r.advance(ctx, s, member.StageJoined)
+}
+
+// reportSuccess qualifies "healthy" if nobody has asked etcd.
+func (r *replacement) reportSuccess(s *state) {
+	if s.group.Unverified != "" && r.record.Stage != member.StageJoined {
+		r.report("replaced and healthy, but etcd is not verified; check that the member has joined it")
+		return
+	}
+	r.report("replaced and healthy")
 }

@@ -80,8 +80,8 @@ type replacement struct {
 	notes       []string
 	isUnchecked bool
 	// saved is true once the record has been on the control plane, and invited once the user was told to install.
-	saved, invited, done bool
-	report               func(line string)
+	saved, invited bool
+	report         func(line string)
 }
 
 // Run begins or resumes the replacements, and returns once all new members are healthy or one has failed. c must not read
@@ -118,10 +118,7 @@ func (r *replacement) run(ctx context.Context) error {
 			return err
 		}
 	}
-	return wait.Until(ctx, func(ctx context.Context) (bool, error) {
-		err := r.step(ctx)
-		return r.done, err
-	})
+	return wait.Until(ctx, r.step)
 }
 
 func (r *replacement) key() vm.MemberKey {
