@@ -61,7 +61,9 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	cmdutil.AddNamespaceFlag(cmd, cmdutil.ControlPlaneNamespaceUsage)
 	flags.StringVar(&f.targetKubeconfig, "target-kubeconfig", "",
 		"Change etcd's members and the Nodes with this kubeconfig `FILE` of the target cluster's administrator. It is not stored.")
-	flags.BoolVar(&f.yes, "yes", false, "Delete the VMs and their disks without asking for the members' names.")
+	flags.BoolVar(&f.yes, "yes", false,
+		"Delete the VMs and their disks without asking for the members' names. "+
+			"The command then refuses if a new VM gains a setting whose effect on its pod is unknown.")
 	flags.BoolVar(&f.leftEtcd, "left-etcd", false, "Confirm that you have removed the member from etcd.")
 	flags.BoolVar(&f.again, "again", false,
 		"Replace a member although it has been replaced before, or start over after a replacement has failed.")
@@ -145,7 +147,7 @@ func askForNames(ctx context.Context, cmd *cobra.Command, names ...string) error
 	}
 	answer, err := cmdutil.Ask(ctx, cmd, "To continue, type "+what+" ("+strings.Join(names, " ")+"): ")
 	if err == nil && !sets.New(strings.Fields(answer)...).Equal(sets.New(names...)) {
-		return errors.New("not confirmed; type " + what + ", or use --yes")
+		return errors.New("not confirmed; type " + what + ", or use --yes unless a new VM gains a setting whose effect on its pod is unknown")
 	}
 	return err
 }
