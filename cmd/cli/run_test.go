@@ -74,7 +74,7 @@ func TestUsageErrorsExitWithTwoAndOneLine(t *testing.T) {
 		"kubectl's verb":            {[]string{"drain", "a"}, `unknown command "drain"; did you mean check-drain or maintain? (see kubevirt-redfish --help)`},
 		"unknown command's flags":   {[]string{"restart", "prod", "--member", "a"}, `unknown command "restart"; did you mean rolling-restart? (see kubevirt-redfish --help)`},
 		"mistyped flag":             {[]string{"status", "--wach"}, "unknown flag: --wach; did you mean --watch? (see kubevirt-redfish status --help)"},
-		"another program's consent": {[]string{"boot", "--yes"}, "unknown flag: --yes; to go ahead despite a risk, use --accept-risk with the ID that the refusal names (see kubevirt-redfish boot --help)"},
+		"another program's consent": {[]string{"boot", "--yes"}, "unknown flag: --yes; leave it out, and a refusal says how to avoid each risk, or which ID accepts it in --accept-risk (see kubevirt-redfish boot --help)"},
 		"mistyped action":           {[]string{"power", "of", "a"}, `power requires status, on, off or restart, not "of"; did you mean off? (see kubevirt-redfish power --help)`},
 		"no nodes":                  {[]string{"maintain", "--follow"}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},
 		"a blank selector":          {[]string{"maintain", "-l", " "}, "maintain requires either node names or --selector (see kubevirt-redfish maintain --help)"},

@@ -38,7 +38,7 @@ func SuggestFlag(cmd *cobra.Command, err error) error {
 		return fmt.Errorf("unknown shorthand flag: -%s", unknown.GetSpecifiedName())
 	}
 	if slices.Contains(consentWords, unknown.GetSpecifiedName()) && cmd.Flags().Lookup("accept-risk") != nil {
-		return fmt.Errorf("%w; to go ahead despite a risk, use --accept-risk with the ID that the refusal names", err)
+		return fmt.Errorf("%w; leave it out, and a refusal says how to avoid each risk, or which ID accepts it in --accept-risk", err)
 	}
 	var flags []string
 	cmd.Flags().VisitAll(func(flag *pflag.Flag) {

@@ -69,7 +69,8 @@ func (h hosting) followImage() {
 
 func (h hosting) followChange() {
 	h.createPlane()
-	h.follow(Guide{Before: map[string]func(){
+	skip := map[string]string{"--member prod-3,prod-4": "the lab has no nodes for the new members"}
+	h.follow(Guide{Skip: skip, Before: map[string]func(){
 		"rolling-restart": func() {
 			h.awaitReason("Progressing", "UpToDate")
 			h.awaitHealthy()

@@ -22,7 +22,7 @@ func TestBootingAgainRequiresConsentToEachRisk(t *testing.T) {
 	first, second, writes := s.waitForCDBoot(t, 0), s.waitForCDBoot(t, 1), s.writes.Load()
 	s.markUsed(t, 1)
 	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten"), "prod-0, prod-1, prod-2: failed: The VM is not off, so it must restart to boot the ISO. That cuts the power, without a shutdown. "+
-		"To go ahead anyway, use --accept-risk GuestRunning, or select others with --member.")
+		"To spare the guest, shut it down first. To go ahead anyway, use --accept-risk GuestRunning.")
 	require.Regexp(t, "(?s)prod-1: failed: The disks may contain data.*\nerror: nothing was changed; checks failed for prod-1$", s.boot(t, "prod --accept-risk GuestRunning"))
 	require.Equal(t, writes, s.writes.Load())
 	s.iso = s.images + "/b.iso"

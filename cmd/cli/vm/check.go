@@ -23,6 +23,9 @@ func checkAll(ctx context.Context, trackers []*tracker, c change, lines *log.Log
 	if err != nil {
 		return err
 	}
+	if offer := describeHarmlessSelection(trackers); offer != "" {
+		lines.Print(offer)
+	}
 	printFindings(trackers, lines)
 	if failed != "" {
 		return fmt.Errorf("%w for %s", ErrChecksFailed, failed)

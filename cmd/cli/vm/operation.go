@@ -111,6 +111,8 @@ type tracker struct {
 	// accepted is the consent that every request for this VM carries. unaccepted are the risks to ask the user about.
 	accepted   consent
 	unaccepted []risk.Risk
+	// hasNothingToLose is true if the VM has passed its checks without any consent.
+	hasNothingToLose bool
 	// before is the system before the change. It is stale once the user has been asked, which can take any time.
 	before  computerSystem
 	isStale bool

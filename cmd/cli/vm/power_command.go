@@ -112,6 +112,9 @@ func (f *powerFlags) change(ctx context.Context, out io.Writer, vms targets) err
 	if f.stops() && f.namesWholePlane() && !f.all {
 		return cmdutil.UsageError(errors.New("power " + f.action + " requires --member, or --all to take the whole control plane down and lose its quorum"))
 	}
+	for _, t := range vms {
+		t.takesMemberFlag = t.takesMemberFlag && !f.all
+	}
 	return vms.power(ctx, out, f.resetType(), permission{accepted: f.accepted, confirm: f.confirmSelection, ask: f.ask})
 }
 
@@ -137,7 +140,8 @@ func (f *powerFlags) confirmSelection(action risk.Action, all []*tracker) (conse
 	if isWhole {
 		remedy = "which --all accepts"
 	}
-	refusal := fmt.Sprintf("%d VMs match %s (%s); use --all to take them all down", len(all), f.vms.Labels, strings.Join(namesOf(all), ", "))
+	refusal := fmt.Sprintf("%d VMs match %s (%s); name only those that you mean, or use --all to take them all down",
+		len(all), f.vms.Labels, strings.Join(namesOf(all), ", "))
 	if planes := planesLosingQuorum(action, all); len(planes) > 0 {
 		refusal += "; control plane " + strings.Join(planes, " and ") + " would lose quorum, " + remedy
 	}

@@ -58,7 +58,7 @@ func TestEjectSparesAMemberThatMayBeInstalling(t *testing.T) {
 	s := newTestEnv(t, passThrough)
 	require.NotContains(t, s.boot(t, "prod --member prod-0,prod-1"), "error")
 	require.NotContains(t, s.run(t, "power off vm/prod-0 --force"), "error")
-	require.Regexp(t, "^prod-1: failed: An installer may still need the ISO.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
+	require.Regexp(t, "^.*: --member prod-0,prod-2\nprod-1: failed: An installer may still need the ISO.*\nerror: nothing was changed; checks failed for prod-1$", s.run(t, "eject prod"))
 	require.Contains(t, s.run(t, "eject vm/prod-1"), "use --accept-risk InstallerNeedsImage.")
 	require.Equal(t, 2, strings.Count(s.run(t, "power status prod"), s.iso))
 

@@ -79,7 +79,7 @@ func TestAllAcceptsTheLossOfQuorumOnlyForOneWholeControlPlane(t *testing.T) {
 
 func TestRefusalOfBootNamesAFlagThatAcceptsAllItsRisks(t *testing.T) {
 	s := newHealthyEnv(t, "Warn")
-	require.Regexp(t, "no quorum.*cuts the power.*use --accept-risk DataOverwritten,QuorumLoss,GuestRunning, or", s.boot(t, "prod"))
+	require.Regexp(t, "no quorum.*cuts the power.*use --accept-risk DataOverwritten,QuorumLoss,GuestRunning", s.boot(t, "prod"))
 	require.Contains(t, s.boot(t, "prod --accept-risk DataOverwritten,QuorumLoss,GuestRunning --dry-run"), "no check has failed")
 	require.NotContains(t, s.boot(t, "prod --member prod-0 --accept-risk DataOverwritten"), "quorum")
 	require.Contains(t, s.boot(t, "prod --member prod-0,prod-1 --accept-risk DataOverwritten,GuestRunning"), "use --accept-risk QuorumLoss")

@@ -6,14 +6,13 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/imagesource"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/iso"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/remedy"
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/bmcclient"
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
 const firmwareField = "spec.template.spec.domain.firmware.bootloader"
 
-var restartRemedy = "To cut its power and restart it, use " + acceptFlag(risk.GuestRunning) + "."
+var restartRemedy = defaultResolutions[risk.GuestRunning] + " To cut its power and restart it, use " + acceptFlag(risk.GuestRunning) + "."
 
 // remedies has each of the server's remedies in the terms of the commands.
 var remedies = map[remedy.ID]string{
@@ -21,8 +20,8 @@ var remedies = map[remedy.ID]string{
 	remedy.CorrectImageLogin: "Check --iso-username and its password.",
 	remedy.TrustImageCA:      "Use --iso-insecure, or have the server trust that CA with datavolume.cert_config_map.",
 	remedy.RenewCertificate:  "Give the source a valid certificate, or use --iso-insecure.",
-	remedy.OverwriteData:     "To go ahead anyway, use " + acceptFlag(risk.DataOverwritten) + ".",
-	remedy.AcceptRisks:       "To go ahead anyway, repeat the command, and answer yes or name that risk in --accept-risk.",
+	remedy.OverwriteData:     remedyFor(risk.Risk{ID: risk.DataOverwritten}),
+	remedy.AcceptRisks:       "Repeat the command to see how to avoid that risk. To go ahead anyway, answer yes or name it in --accept-risk.",
 	remedy.Restart:           restartRemedy,
 	remedy.ForceRestart:      restartRemedy,
 	remedy.UseBIOS:           "Use an ISO for UEFI, or set " + firmwareField + " to {bios: {}} in the VirtualMachine.",
@@ -36,7 +35,7 @@ func withFlags(err error) error {
 		return err
 	}
 	if len(refusal.Risks) > 0 {
-		refusal.Remedy = text.Printable("To go ahead anyway, use " + acceptFlag(idsOf(refusal.Risks)...) + ".")
+		refusal.Remedy = remedyFor(refusal.Risks...)
 	} else if remedies[refusal.RemedyID] != "" {
 		refusal.Remedy = remedies[refusal.RemedyID]
 	}

@@ -14,9 +14,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/redfish/risk"
 )
 
-// riskRemedies replaces the resolutions for which there is a flag.
-var riskRemedies = map[risk.ID]string{risk.InstallerRepeats: "If nothing on the disk boots, use --disk-first."}
-
 // risksOf returns what the server says about sending the action to this VM, together with its siblings.
 func (t *tracker) risksOf(action risk.Action) (risks []risk.Risk) {
 	for _, r := range t.before.Oem.KubeVirt.Risks {
@@ -64,25 +61,13 @@ func withoutRisk(risks []risk.Risk, id risk.ID) []risk.Risk {
 
 // checkConsent sets t.unaccepted, and fails unless that is empty or the user can be asked.
 func (t *tracker) checkConsent(risks []risk.Risk, c change) error {
+	t.hasNothingToLose = !slices.ContainsFunc(risks, func(r risk.Risk) bool { return r.Consent != "" })
 	t.unaccepted = slices.DeleteFunc(slices.Clone(risks), func(r risk.Risk) bool { return r.Consent == "" || t.accepted.covers(r.ID) })
 	canAsk := c.ask != nil && !c.dryRun
 	if len(t.unaccepted) == 0 || canAsk {
 		return nil
 	}
-	return t.refuse()
-}
-
-// refuse names all risks that lack consent, and the flag that accepts them, at once.
-func (t *tracker) refuse() error {
-	var sentences []string
-	for _, r := range t.unaccepted {
-		sentences = append(sentences, r.String())
-	}
-	remedy := "To go ahead anyway, use " + acceptFlag(idsOf(t.unaccepted)...)
-	if t.byPlane {
-		remedy += ", or select others with --member"
-	}
-	return errors.New(text.Printable(strings.Join(sentences, " ") + " " + remedy + "."))
+	return refusalOf(t.unaccepted)
 }
 
 // askForConsent shows the risks that lack it, and asks once for all.

@@ -19,8 +19,8 @@ type target struct {
 	Name   string
 	VM     *kubevirtv1.VirtualMachine
 	access *bmcaccess.Access
-	// byPlane is true if it was selected through its control plane, so that --member applies.
-	byPlane bool
+	// takesMemberFlag is true if it was selected through its control plane, by a command line to which --member applies.
+	takesMemberFlag bool
 }
 
 type targets []*target

@@ -127,7 +127,7 @@ func (f *targetFlags) read(ctx context.Context, cmd *cobra.Command, c *cmdutil.C
 	}
 	vms, err := readTargets(ctx, finder, selected)
 	for _, t := range vms {
-		t.byPlane = f.plane != ""
+		t.takesMemberFlag = f.plane != ""
 	}
 	return vms, err
 }

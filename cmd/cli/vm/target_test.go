@@ -79,7 +79,7 @@ func TestAVMThatIsNotExposedGetsTheCommandThatExposesIt(t *testing.T) {
 
 func TestASelectorTakesSeveralVMsDownOnlyWithAll(t *testing.T) {
 	s := newTestEnv(t, passThrough)
-	require.Contains(t, s.run(t, "power off -l vcp-cluster"), "3 VMs match vcp-cluster (prod-0, prod-1, prod-2); use --all")
+	require.Contains(t, s.run(t, "power off -l vcp-cluster"), "3 VMs match vcp-cluster (prod-0, prod-1, prod-2); name only those that you mean, or use --all")
 	require.Contains(t, s.run(t, "power restart -l vcp-cluster"), "use --all")
 	require.Contains(t, s.run(t, "power off -l typo --all"), "no VM in namespace default matches typo")
 	require.Zero(t, s.writes.Load())
