@@ -72,3 +72,16 @@ func TestOnATerminalFlagsAreWrappedToItsWidth(t *testing.T) {
 	require.True(t, found)
 	require.NotRegexp(t, `[^\r\n]{101}`, flags)
 }
+
+func TestHelpShowsABooleanFlagWithoutAValue(t *testing.T) {
+	for _, c := range append(newRoot(Streams{}, cmdutil.Factory{Env: noEnv}).Commands(), nil) {
+		args := []string{"--help"}
+		if c != nil {
+			args = []string{c.Name(), "--help"}
+		}
+		var out strings.Builder
+		require.Zero(t, Run(t.Context(), args, Streams{Out: &out, Err: &out}, cmdutil.Factory{Env: noEnv}))
+		require.Contains(t, out.String(), "-h, --help  ", args)
+		require.NotRegexp(t, `\[=true|\(default false\)`, out.String(), args)
+	}
+}

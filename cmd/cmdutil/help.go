@@ -28,6 +28,9 @@ func SetUsage(root *cobra.Command, out io.Writer) {
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		apart := pflag.NewFlagSet("", pflag.ContinueOnError)
 		cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+			if flag.Value.Type() == "bool" {
+				flag.Value = plainBool{flag.Value}
+			}
 			isServeFlag := cmd == root && flag.Name != "help" && flag.Name != "version"
 			if !flag.Hidden && (isServeFlag || isConnectionFlag(cmd, flag.Name)) {
 				apart.AddFlag(flag)
@@ -42,6 +45,10 @@ func SetUsage(root *cobra.Command, out io.Writer) {
 		return err
 	})
 }
+
+// plainBool hides the method IsBoolFlag, for which pflag would print [=true|false] after the flag's name. The flag still
+// needs no value, because pflag has noted that when it was added.
+type plainBool struct{ pflag.Value }
 
 // wrapFlags makes Cobra's usage function wrap the flags' descriptions. SetUsageTemplate could do that, but it would link
 // text/template, which keeps the linker from dropping unused methods and makes the program 40% larger.
