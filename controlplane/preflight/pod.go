@@ -1,6 +1,7 @@
 package preflight
 
 import (
+	"fmt"
 	"maps"
 
 	corev1 "k8s.io/api/core/v1"
@@ -58,14 +59,17 @@ func (f *Facts) checkUnknownSettings() Report {
 func (f *Facts) launcher() capacity.Launcher { return f.launcherOf(f.members[0]) }
 
 func (f *Facts) checkCPURequest() Report {
-	switch requests := f.launcher().Compute().Requests; {
+	requests, cores := f.launcher().Compute().Requests, f.launcher().Cores()
+	switch {
 	case f.accepts(vmpolicy.RuleCPUOvercommit):
 		return nil
-	case requests[cpu] >= 1000*f.launcher().Cores():
+	case requests[cpu] >= 1000*cores:
 		return Report{Passed.Because("A member requests a full CPU for each vCPU.")}
 	default:
-		return Report{Warning.Because("A member requests %s CPU for %d vCPUs: on a busy node etcd can miss heartbeats and lose its leader.", requests.Format(cpu), f.launcher().Cores()).
-			WithFix("set spec.dedicatedCPUs or spec.template.spec.domain.resources.requests.cpu, or add cpu-overcommit to spec.acceptedRules")}
+		const reason = "A member requests %s CPU for %d vCPUs: on a busy node etcd can miss heartbeats and lose its leader."
+		fix := fmt.Sprintf("set spec.template.spec.domain.resources.requests.cpu to %d or turn on spec.dedicatedCPUs, "+
+			"either of which restarts running members, or add cpu-overcommit to spec.acceptedRules", cores)
+		return Report{Warning.Because(reason, requests.Format(cpu), cores).WithFix(fix)}
 	}
 }
 

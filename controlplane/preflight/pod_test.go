@@ -106,7 +106,7 @@ func TestNetworkDeviceIsRequestedOnlyByKubeVirtOrAnInjector(t *testing.T) {
 	}
 }
 
-func TestPodOfEveryExampleCanBePredicted(t *testing.T) {
+func TestPodOfEveryExampleCanBePredictedAndGetsNoWarningAboutItsCPUs(t *testing.T) {
 	files, err := filepath.Glob("../../manifests/examples/*.yaml")
 	require.NoError(t, err)
 	examples := 0
@@ -126,6 +126,7 @@ func TestPodOfEveryExampleCanBePredicted(t *testing.T) {
 			require.NoError(t, err, file)
 			require.NoError(t, facts[0].invalid, file)
 			require.Empty(t, facts[0].checkUnknownSettings(), file)
+			require.Empty(t, facts[0].checkCPURequest().With(Warning), file)
 		}
 	}
 	require.NotZero(t, examples)

@@ -11,6 +11,8 @@ metadata:
   name: prod
 spec:
   cpu: 4
+  template: # reserves a whole CPU for each core, so that etcd keeps up on a busy node
+    spec: {domain: {resources: {requests: {cpu: "4"}}}}
   memory: 8Gi
   firmware: UEFI
   start: true

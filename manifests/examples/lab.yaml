@@ -6,7 +6,7 @@ metadata:
 spec:
   start: true
   health: {stabilization: 5s}
-  acceptedRules: [etcd-health] # they run no etcd, so there is no cluster to connect
+  acceptedRules: [etcd-health, cpu-overcommit] # they run no etcd, so there is no cluster to connect and no CPU to reserve
   template:
     metadata:
       annotations: {guest.kubevirt-redfish.io/content.root: os}

@@ -4,6 +4,9 @@ kind: VirtualizedControlPlane
 metadata:
   name: prod
 spec:
+  cpu: 8
+  template: # reserves a whole CPU for each core, so that etcd keeps up on a busy node
+    spec: {domain: {resources: {requests: {cpu: "8"}}}}
   networks:
     - name: machines
       networkAttachmentDefinition: machines

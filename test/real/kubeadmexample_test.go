@@ -30,7 +30,7 @@ spec:
   networks: null
   terminationGracePeriodSeconds: 90
   health: {stabilization: 5s, restartAfter: 90s}
-  template: {spec: {domain: {cpu: {model: qemu64}, devices: {rng: {}}}}}
+  template: {spec: {domain: {cpu: {model: qemu64}, resources: null, devices: {rng: {}}}}}
   bmc: {url: %q}
 `
 	// sshFunction stands in for "ssh USER@ADDRESS sudo COMMAND", because the guests have no sshd.
