@@ -90,15 +90,19 @@ const fixPermissions = "grant the permissions of ClusterRole kubevirt-redfish-pr
 // reportUnread returns nil if all the kinds were read.
 func (f *Facts) reportUnread(needs ...kind) Report {
 	var reasons []string
+	areAllDenied := true
 	for _, k := range needs {
 		if reason := cmp.Or(f.unread[k], f.cluster.unread[k]); reason != "" {
 			reasons = append(reasons, string(k)+" "+reason)
+			areAllDenied = areAllDenied && (reason == listDenied || reason == getDenied)
 		}
 	}
 	if reasons == nil {
 		return nil
 	}
-	return Report{NotChecked.Because("%s.", joinTruncated(reasons)).WithFix(fixPermissions)}
+	result := denied("%s.", joinTruncated(reasons))
+	result.isLeftToController = areAllDenied // what is too long or broken is so for the controller too
+	return Report{result}
 }
 
 func (f *Facts) accepts(rule vmpolicy.Rule) bool {

@@ -24,7 +24,7 @@ func CheckController(ctx context.Context, c client.Client) (report Report) {
 
 func checkLeader(ctx context.Context, c client.Client) Report {
 	if _, err := hosting.ReadHealthLeases(ctx, c); apierrors.IsForbidden(err) {
-		return Report{NotChecked.Because("It is unknown whether the controller runs: permission to list Leases is denied.").
+		return Report{denied("It is unknown whether the controller runs: permission to list Leases is denied.").
 			WithFix("after you apply the control plane, check that it gets the condition " + v1alpha1.Provisioned)}
 	}
 	if !maintenance.Leaderless(ctx, c, time.Now()) {

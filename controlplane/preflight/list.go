@@ -41,6 +41,12 @@ const (
 	kindPriorityClass kind = "The PriorityClass"
 )
 
+// The reasons for which a kind is unread that a permission would remove.
+const (
+	listDenied = "cannot be listed: permission denied"
+	getDenied  = "cannot be read: permission denied"
+)
+
 // lister stops at the first retryable error.
 type lister struct {
 	reader client.Reader
@@ -67,7 +73,7 @@ func forEach[T runtime.Object](ctx context.Context, l *lister, q query, visit fu
 	err := hosting.ForEach(ctx, l.reader, q.empty, visit, q.options...)
 	switch {
 	case apierrors.IsForbidden(err):
-		l.unread[q.kind] = "cannot be listed: permission denied"
+		l.unread[q.kind] = listDenied
 	case errors.Is(err, hosting.ErrTooManyObjects):
 		l.unread[q.kind] = "cannot be listed: " + err.Error()
 	case err != nil && !isAbsent(err):

@@ -97,7 +97,7 @@ func (f *Facts) checkIsolation(a attachment) Result {
 	case slices.ContainsFunc(f.cluster.nodes, isOpenShift):
 		return Failed.Because("is in another namespace, which Multus refuses on OpenShift.").WithFix("create it in this namespace, or in default")
 	case f.reportUnread(kindNodes) != nil:
-		return NotChecked.Because("is in another namespace, which Multus refuses if this is OpenShift. Nodes cannot be listed to tell.").WithFix(fixPermissions)
+		return denied("is in another namespace, which Multus refuses if this is OpenShift. Nodes cannot be listed to tell.")
 	default:
 		return Result{}
 	}
@@ -109,8 +109,7 @@ func (f *Facts) checkInjector(a attachment) Result {
 	case a.Device == "" || f.cluster.capacity.RequestsNetworkDevices(&f.cluster.kubeVirt):
 		return Result{}
 	case f.reportUnread(kindNodes, kindAllPods) != nil:
-		return NotChecked.Because("names a device, which needs the %s. Pods cannot be listed to look for it.", capacity.InjectorName).
-			WithFix(fixPermissions)
+		return denied("names a device, which needs the %s. Pods cannot be listed to look for it.", capacity.InjectorName)
 	default:
 		return doubtful("names a device, which this KubeVirt leaves to the %s. None runs, so a member may get a node without "+
 			"the device, and gets no SR-IOV function.", capacity.InjectorName).WithFix("install the " + capacity.InjectorName)
@@ -122,7 +121,7 @@ func (a attachment) check(nic kubevirtv1.Interface) Result {
 	var p plugin
 	switch {
 	case apierrors.IsForbidden(a.err):
-		return NotChecked.Because("cannot be read: permission denied.").WithFix(fixPermissions)
+		return denied("cannot be read: permission denied.")
 	case a.err != nil:
 		return Failed.Because("does not exist.").WithFix("create " + a.Key.String() + " (requires Multus), or correct spec.networks")
 	case a.Config == "":

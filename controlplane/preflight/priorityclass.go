@@ -23,7 +23,7 @@ func (f *Facts) readPriorityClass(ctx context.Context, reader client.Reader) err
 	case err == nil:
 		f.priorityClass = class
 	case apierrors.IsForbidden(err):
-		f.unread[kindPriorityClass] = "cannot be read: permission denied"
+		f.unread[kindPriorityClass] = getDenied
 	case !isAbsent(err):
 		return fmt.Errorf("failed to get PriorityClass %s: %w", f.priorityClassName(), err)
 	}

@@ -36,7 +36,7 @@ func (f *Facts) readPrivileges(ctx context.Context, reader client.Reader) error 
 	var namespace corev1.Namespace
 	err := reader.Get(ctx, client.ObjectKey{Name: f.plane.Namespace}, &namespace)
 	if apierrors.IsForbidden(err) {
-		f.unread[kindNamespace] = "cannot be read: permission denied"
+		f.unread[kindNamespace] = getDenied
 	} else if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("failed to get namespace %s: %w", f.plane.Namespace, err)
 	}

@@ -54,7 +54,7 @@ func (c *checker) checkNamespace(ctx context.Context) (Report, error) {
 	leases, err := hosting.ReadHealthLeases(ctx, c.Reader)
 	switch {
 	case apierrors.IsForbidden(err):
-		return Report{NotChecked.Because("It is unknown whether the controller manages namespace %s: permission to list Leases is denied.", namespace).
+		return Report{denied("It is unknown whether the controller manages namespace %s: permission to list Leases is denied.", namespace).
 			WithFix("look for it in the chart value managedNamespaces, or grant that permission")}, nil
 	case err != nil:
 		return nil, err

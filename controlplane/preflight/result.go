@@ -48,6 +48,8 @@ type Result struct {
 	isUnrelatedToStart bool
 	// isUnpredictable marks the warning that a member's pod cannot be predicted.
 	isUnpredictable bool
+	// isLeftToController marks a check that the user may not make, and whose answer is in the control plane's conditions.
+	isLeftToController bool
 	// isProvisional marks a warning that depends on other control planes.
 	isProvisional bool
 }
@@ -71,6 +73,13 @@ func doubtful(format string, args ...any) Result {
 	return r
 }
 
+// denied returns the result of a check that the user may not make. The controller may, so a team needs no more permissions.
+func denied(format string, args ...any) Result {
+	r := NotChecked.Because(format, args...).WithFix(fixPermissions)
+	r.isLeftToController = true
+	return r
+}
+
 func (r Result) unrelatedToStart() Result {
 	r.isUnrelatedToStart = true
 	return r
@@ -87,6 +96,9 @@ func (r Result) IsUnpredictable() bool { return r.isUnpredictable }
 
 // LeavesStartUnknown reports whether the result is of a check that was not made, and might have prevented the start.
 func (r Result) LeavesStartUnknown() bool { return r.Status == NotChecked && !r.isUnrelatedToStart }
+
+// IsLeftToController reports whether the user may not make the check, and gets its answer from the control plane's conditions.
+func (r Result) IsLeftToController() bool { return r.isLeftToController }
 
 // WithFix adds a remedy.
 func (r Result) WithFix(fix string) Result {
