@@ -44,6 +44,7 @@ type Reconciler struct {
 	Logger    *slog.Logger
 	Now       func() time.Time
 
+	view         view
 	others       Others
 	othersRead   time.Time
 	backoffs     map[types.UID]backoff
@@ -124,26 +125,47 @@ func (r *Reconciler) reconcileStep(ctx context.Context, name string) (time.Durat
 	case !hasFinalizer && !s.Status.Phase.Ended():
 		return 0, hosting.SetFinalizer(ctx, r.Client, s.HostMaintenance, true)
 	}
-	var lease *coordinationv1.Lease
-	var reads errgroup.Group
-	reads.Go(func() (err error) { lease, err = r.readLease(ctx, s); return err })
-	reads.Go(func() error { return r.observe(ctx, s) })
-	if err := reads.Wait(); err != nil {
+	return r.advance(ctx, s)
+}
+
+// advance takes the next step of a maintenance that has its finalizer, or needs none.
+func (r *Reconciler) advance(ctx context.Context, s *state) (time.Duration, error) {
+	isShared := r.view.serves(s.HostMaintenance, r.Now())
+	d, lease, err := r.observeAndDecide(ctx, s, isShared)
+	if err == nil && isShared && d.verb != "" {
+		s = &state{HostMaintenance: s.HostMaintenance}
+		d, lease, err = r.observeAndDecide(ctx, s, false)
+	}
+	if err != nil {
 		return 0, err
 	}
-	if err := r.observeBarePods(ctx, s); err != nil {
-		return 0, err
-	}
-	d := cmp.Or(s.decideRemediation(), s.decide())
 	if d.verb == "" {
 		r.notifyBlockers(ctx, s)
 	}
-	err := r.applyDecision(ctx, s, d, lease)
+	err = r.applyDecision(ctx, s, d, lease)
 	if err != nil && d.verb != "" && d.verb != record && !apierrors.IsConflict(err) {
 		_ = r.updateStatus(ctx, s, decision{reason: string(d.verb) + " failed: " + err.Error()}) // err is returned
 	}
+	if s.leaseHolder != s.Name {
+		return s.requeueDelay(d), err
+	}
 	// Most pods exit soon after eviction, so poll quickly at first.
 	return min(s.requeueDelay(d), 20*time.Millisecond+s.now.Sub(r.lastEviction).Abs()/2), err
+}
+
+// observeAndDecide fills s. It reads a new view unless isShared.
+func (r *Reconciler) observeAndDecide(ctx context.Context, s *state, isShared bool) (decision, *coordinationv1.Lease, error) {
+	var lease *coordinationv1.Lease
+	var reads errgroup.Group
+	reads.Go(func() (err error) { lease, err = r.readLease(ctx, s); return err })
+	reads.Go(func() error { return r.observe(ctx, s, isShared) })
+	if err := reads.Wait(); err != nil {
+		return decision{}, nil, err
+	}
+	if err := r.observeBarePods(ctx, s); err != nil {
+		return decision{}, nil, err
+	}
+	return cmp.Or(s.decideRemediation(), s.decide()), lease, nil
 }
 
 func (s *state) requeueDelay(d decision) time.Duration {
@@ -182,7 +204,7 @@ func (r *Reconciler) readLease(ctx context.Context, s *state) (*coordinationv1.L
 }
 
 // observe reads control planes from the cache, and whatever the last step may have changed live.
-func (r *Reconciler) observe(ctx context.Context, s *state) (err error) {
+func (r *Reconciler) observe(ctx context.Context, s *state, isShared bool) (err error) {
 	s.now = r.Now()
 	if s.now.Sub(r.othersRead) >= pollInterval {
 		if r.others, err = ReadOthers(ctx, r.Live, s.now); err != nil {
@@ -195,18 +217,30 @@ func (r *Reconciler) observe(ctx context.Context, s *state) (err error) {
 	for pod, last := range r.backoffs {
 		s.blocked[pod] = last.reason
 	}
-	if s.Groups, s.Nodes, err = hosting.Groups(ctx, r.Client, s.now); err != nil {
-		return err
+	if !isShared {
+		if err := r.readView(ctx, s.now); err != nil {
+			return err
+		}
 	}
+	r.view.seenBy.Insert(s.UID)
+	s.Groups, s.Nodes = r.view.groups, r.view.nodes
+	return r.observeHost(ctx, s)
+}
+
+// observeHost reads the current node and its pods live. The view gets that node too.
+func (r *Reconciler) observeHost(ctx context.Context, s *state) (err error) {
 	host := Current(s.HostMaintenance)
 	if host == nil || host.Step == v1alpha1.HostQueued {
 		return nil
 	}
-	s.Nodes[host.Name] = &corev1.Node{}
-	if err := r.Live.Get(ctx, client.ObjectKey{Name: host.Name}, s.Nodes[host.Name]); err != nil {
+	node := &corev1.Node{}
+	if err := r.Live.Get(ctx, client.ObjectKey{Name: host.Name}, node); apierrors.IsNotFound(err) {
 		delete(s.Nodes, host.Name)
-		return client.IgnoreNotFound(err)
+		return nil
+	} else if err != nil {
+		return err
 	}
+	s.Nodes[host.Name] = node
 	if host.Step != v1alpha1.HostDraining {
 		return nil
 	}
