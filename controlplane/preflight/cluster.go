@@ -33,6 +33,10 @@ type cluster struct {
 	// created has the control planes that have a VM, and offMembers the pods of those VMs that have none on a node.
 	created    sets.Set[client.ObjectKey]
 	offMembers []*capacity.Pod
+	// uncreatedMembers has the pods of the stored control planes that have no VM yet.
+	uncreatedMembers []*capacity.Pod
+	// declaredBy maps a canonical IP address to the stored control planes that declare it.
+	declaredBy map[string][]client.ObjectKey
 	// memberVMIs has the VMIs of all control planes.
 	memberVMIs map[client.ObjectKey]*kubevirtv1.VirtualMachineInstance
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -30,9 +31,7 @@ import (
 
 const (
 	// retryAfter is the recheck interval after a failure or a provisional warning.
-	retryAfter = 3 * time.Minute
-	// snapshotTTL is how long control planes share one cluster snapshot.
-	snapshotTTL     = 30 * time.Second
+	retryAfter      = 3 * time.Minute
 	maxMessageBytes = 4096
 )
 
@@ -58,12 +57,8 @@ type reconciler struct {
 
 	// provisional has the keys of the control planes whose last check is to be repeated.
 	provisional sync.Map
-
-	// mu is held while the snapshot is read, so that other workers wait for it. Errors are cached too.
-	mu      sync.Mutex
-	cluster *cluster
-	err     error
-	expires time.Time
+	// snapshot is the latest one, or nil.
+	snapshot atomic.Pointer[snapshot]
 }
 
 // currentCondition returns the condition for the current generation, or nil.
@@ -83,7 +78,11 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if !r.needsCheck(plane) {
 		return next, nil
 	}
-	facts, err := r.readFacts(ctx, plane)
+	shared, pause, err := r.snapshotFor(ctx, plane)
+	if shared == nil || err != nil {
+		return reconcile.Result{RequeueAfter: pause}, err
+	}
+	facts, err := r.readFacts(ctx, shared, plane)
 	if err != nil {
 		return next, err
 	}
@@ -131,29 +130,13 @@ func isBeingAdopted(plane *v1alpha1.VirtualizedControlPlane) bool {
 	return len(plane.Spec.Members) > 0 && (provisioned == nil || provisioned.Reason == v1alpha1.ReasonAwaitingAdoption)
 }
 
-func (r *reconciler) readFacts(ctx context.Context, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
-	justAdopted := len(plane.Spec.Members) > 0 && meta.FindStatusCondition(plane.Status.Conditions, v1alpha1.PreflightPassed) == nil
-	c, err := r.clusterSnapshot(ctx, justAdopted)
+func (r *reconciler) readFacts(ctx context.Context, s *snapshot, plane *v1alpha1.VirtualizedControlPlane) (*Facts, error) {
+	n, err := s.namespace(ctx, r.live, plane.Namespace)
 	if err != nil {
 		return nil, err
 	}
-	f := newFacts(c, plane)
-	var planes v1alpha1.VirtualizedControlPlaneList
-	if err := r.cached.List(ctx, &planes, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, err
-	}
-	f.addOtherPlanes(planes.Items)
-	return f, f.readNamespace(ctx, Source{Reader: r.live, Resolve: r.resolve})
-}
-
-func (r *reconciler) clusterSnapshot(ctx context.Context, refresh bool) (*cluster, error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if refresh || !r.now().Before(r.expires) {
-		r.cluster, r.err = readCluster(ctx, r.live)
-		r.expires = r.now().Add(snapshotTTL)
-	}
-	return r.cluster, r.err
+	f := newFacts(s.cluster, plane)
+	return f, f.complete(ctx, Source{Reader: r.live, Resolve: r.resolve}, n)
 }
 
 // setCondition preserves concurrently written conditions. It does nothing if the spec changed since the check.

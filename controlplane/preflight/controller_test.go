@@ -50,14 +50,14 @@ func TestAGenerationIsCheckedUntilItPasses(t *testing.T) {
 	require.Equal(t, failed, planeOf(t, c), "an unchanged condition is not rewritten")
 
 	require.NoError(t, c.Delete(t.Context(), other))
-	require.Equal(t, outcome{0, 6, 3, 0}, run(prod))
-	now = now.Add(time.Hour)
+	now = now.Add(retryAfter)
+	require.Equal(t, outcome{13, 6, 3, 0}, run(prod))
 	require.Equal(t, outcome{0, 0, 3, 0}, run(prod))
 
 	changed := planeOf(t, c)
 	changed.Generation, changed.Spec.Readiness.Exec = 2, []string{"ls"}
 	require.NoError(t, c.Update(t.Context(), changed))
-	require.Equal(t, outcome{13, 6, 4, 0}, run(prod))
+	require.Equal(t, outcome{13, 6, 4, 0}, run(prod), "no snapshot from before the change is used")
 	require.Equal(t, "PassedWithWarnings", currentCondition(planeOf(t, c)).Reason)
 }
 
@@ -84,7 +84,11 @@ func TestCheckWaitsForAnAdoption(t *testing.T) {
 	plane := planeOf(t, c)
 	plane.Spec.Members = []v1alpha1.Member{{Name: "master-0"}}
 	require.NoError(t, c.Update(t.Context(), plane))
-	r := &reconciler{cached: c, live: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: time.Now, expires: time.Now().Add(time.Hour), err: context.Canceled}
+	r := &reconciler{cached: c, live: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: stoppedClock}
+	before := &snapshot{done: make(chan struct{})}
+	r.fill(t.Context(), before)
+	before.err = context.Canceled
+	r.snapshot.Store(before)
 	for _, reason := range []string{"AwaitingAdoption", "Provisioned"} {
 		plane.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Provisioned, Reason: reason}}
 		require.NoError(t, c.Status().Update(t.Context(), plane))
@@ -106,4 +110,38 @@ func TestWarningOfAMissingSecretEndsWhenItArrives(t *testing.T) {
 	check("PassedWithWarnings", retryAfter)
 	require.NoError(t, c.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "site", Name: "data"}, Data: map[string][]byte{"userdata": {1}}}))
 	check("Passed", 0)
+}
+
+func stoppedClock() time.Time { return time.Unix(1, 0) }
+
+func TestSpecsThatChangeTogetherShareTheirLists(t *testing.T) {
+	second := client.ObjectKey{Namespace: prod.Namespace, Name: "second"}
+	c, now := clusterWith(t, objects{"VirtualizedControlPlane " + second.String(): validObjects()[planeKey]}), stoppedClock()
+	const listTime = 100 * time.Millisecond
+	lists := 0
+	r := &reconciler{cached: c, recorder: &events.FakeRecorder{}, resolve: resolve, now: func() time.Time { return now }}
+	r.live = afterList(c, func(client.ObjectList, *client.ListOptions) error {
+		lists, now = lists+1, now.Add(listTime)
+		return nil
+	})
+	run := func(key client.ObjectKey) (int, time.Duration) {
+		lists = 0
+		next, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: key})
+		require.NoError(t, err)
+		return lists, next.RequeueAfter
+	}
+	first, _ := run(prod)
+	shared, _ := run(second)
+	require.Zero(t, shared)
+
+	changed := planeOf(t, c)
+	changed.Generation++
+	require.NoError(t, c.Update(t.Context(), changed))
+	inPause, pause := run(prod)
+	require.Zero(t, inPause)
+	require.Nil(t, currentCondition(planeOf(t, c)), "it waits for facts that are newer than its spec")
+	now = now.Add(pause)
+	again, _ := run(prod)
+	require.Equal(t, first, again)
+	require.NotNil(t, currentCondition(planeOf(t, c)))
 }

@@ -114,8 +114,7 @@ func (f *Facts) freed() (usage capacity.Amounts) {
 			unfinished = append(unfinished, claim)
 		}
 	}
-	for i := range f.pvcs {
-		claim := &f.pvcs[i]
+	for _, claim := range f.namespace.claims {
 		isPartOf := func(disk *corev1.PersistentVolumeClaim) bool {
 			return claim == disk || capacity.IsTemporaryOf(claim, disk)
 		}

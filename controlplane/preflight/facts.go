@@ -3,17 +3,16 @@ package preflight
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
@@ -33,14 +32,11 @@ type Facts struct {
 	unread      map[kind]string
 	// together has the other control planes that are checked with this one.
 	together []*Facts
-	// uncreatedMembers has the pods of the stored control planes that had no VM yet when the cluster was read.
-	uncreatedMembers []*capacity.Pod
 
-	// pods and vms have the control plane's label. pvcs covers the namespace.
+	namespace *namespace
+	// pods and vms have the control plane's label.
 	pods        []corev1.Pod
 	vms         []kubevirtv1.VirtualMachine
-	pvcs        []corev1.PersistentVolumeClaim
-	pdbs        []policyv1.PodDisruptionBudget
 	quotas      []corev1.ResourceQuota
 	limitRanges []corev1.LimitRange
 	// namesakes are the VMs that have a member's name, but not the label.
@@ -51,8 +47,6 @@ type Facts struct {
 	priorityClass *schedulingv1.PriorityClass
 	// attachments is keyed by network name.
 	attachments map[string]attachment
-	// otherPlanes maps a canonical IP address to the other control planes that declare it.
-	otherPlanes map[string][]string
 	records     []dnsRecord
 	// references has the results for the objects and addresses that the spec names.
 	references Report
@@ -82,8 +76,15 @@ func Read(ctx context.Context, source Source, planes ...*v1alpha1.VirtualizedCon
 	if err != nil {
 		return nil, err
 	}
+	namespaces := map[string]*namespace{}
 	for _, f := range all {
-		if err := f.readNamespace(ctx, source); err != nil {
+		name := f.plane.Namespace
+		if namespaces[name] == nil {
+			if namespaces[name], err = readNamespace(ctx, source.Reader, name); err != nil {
+				return nil, err
+			}
+		}
+		if err := f.complete(ctx, source, namespaces[name]); err != nil {
 			return nil, err
 		}
 	}
@@ -102,6 +103,7 @@ func readShared(ctx context.Context, reader client.Reader, planes ...*v1alpha1.V
 	if l.err != nil {
 		return nil, l.err
 	}
+	c.addPlanes(stored)
 	all := make([]*Facts, len(planes))
 	for i, plane := range planes {
 		if plane, err = withStoredAnnotations(ctx, reader, plane); err != nil {
@@ -111,25 +113,21 @@ func readShared(ctx context.Context, reader client.Reader, planes ...*v1alpha1.V
 	}
 	for i, f := range all {
 		f.together = slices.Concat(all[:i], all[i+1:])
-		f.addOtherPlanes(stored)
 	}
 	return all, nil
 }
 
-// addOtherPlanes prefers the specs that are being checked to the stored ones.
-func (f *Facts) addOtherPlanes(stored []v1alpha1.VirtualizedControlPlane) {
-	for _, other := range f.together {
-		f.addAddressesOf(other.plane)
-	}
+// addPlanes must be called after the VMs have been added.
+func (c *cluster) addPlanes(stored []v1alpha1.VirtualizedControlPlane) {
+	c.declaredBy = map[string][]client.ObjectKey{}
 	for i := range stored {
-		other := &stored[i]
-		key := client.ObjectKeyFromObject(other)
-		if f.isChecked(key) {
-			continue
+		plane := &stored[i]
+		key := client.ObjectKeyFromObject(plane)
+		for _, address := range addressesOf(plane) {
+			c.declaredBy[address] = append(c.declaredBy[address], key)
 		}
-		f.addAddressesOf(other)
-		if !f.cluster.created.Has(key) && other.DeletionTimestamp == nil {
-			f.uncreatedMembers = append(f.uncreatedMembers, newFacts(f.cluster, other).startingPods()...)
+		if !c.created.Has(key) && plane.DeletionTimestamp == nil {
+			c.uncreatedMembers = append(c.uncreatedMembers, newFacts(c, plane).startingPods()...)
 		}
 	}
 }
@@ -151,7 +149,7 @@ func withStoredAnnotations(ctx context.Context, reader client.Reader, plane *v1a
 }
 
 func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
-	f := &Facts{cluster: c, plane: plane, unread: map[kind]string{}, attachments: map[string]attachment{}, otherPlanes: map[string][]string{}}
+	f := &Facts{cluster: c, plane: plane, unread: map[kind]string{}, attachments: map[string]attachment{}, namespace: &namespace{}}
 	f.members = make([]*kubevirtv1.VirtualMachine, plane.Spec.Replicas)
 	for i := 0; i < len(f.members) && f.invalid == nil; i++ {
 		f.members[i], f.invalid = vmpolicy.Machine(plane, i, f.capabilities())
@@ -159,25 +157,13 @@ func newFacts(c *cluster, plane *v1alpha1.VirtualizedControlPlane) *Facts {
 	return f
 }
 
-// readNamespace makes six list calls, resolves DNS names and gets each object that the spec names.
-func (f *Facts) readNamespace(ctx context.Context, source Source) (err error) {
+// complete takes the control plane's objects from its namespace, resolves DNS names and gets each object that the spec names.
+func (f *Facts) complete(ctx context.Context, source Source, n *namespace) (err error) {
 	if f.invalid != nil {
 		return nil //nolint:nilerr // Check reports it
 	}
 	reader := source.Reader
-	l, ns := &lister{reader: reader, unread: f.unread}, client.InNamespace(f.plane.Namespace)
-	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, ns), appendTo(&f.limitRanges))
-	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, ns), appendTo(&f.pdbs))
-	// Read claims before VMs, because a claim looks used if it names a VM that is not in the list.
-	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, ns), appendTo(&f.pvcs))
-	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, ns), f.addVM)
-	forEach(ctx, l, listOf(kindPods, &corev1.PodList{}, ns, client.MatchingLabels(vmpolicy.LauncherLabels(f.plane.Name))), appendTo(&f.pods))
-	// Read quotas last, so that a concurrently created object counts twice rather than never. Only failures are
-	// rechecked.
-	forEach(ctx, l, listOf(kindQuotas, &corev1.ResourceQuotaList{}, ns), appendTo(&f.quotas))
-	if l.err != nil {
-		return l.err
-	}
+	f.takeFrom(n)
 	if f.replacement != nil {
 		f.removeReplaced()
 	}
@@ -195,11 +181,16 @@ func (f *Facts) readNamespace(ctx context.Context, source Source) (err error) {
 	return f.readAttachments(ctx, reader)
 }
 
-func (f *Facts) addVM(vm *kubevirtv1.VirtualMachine) {
-	if vm.Labels[vmpolicy.ClusterLabel] == f.plane.Name {
+func (f *Facts) takeFrom(n *namespace) {
+	f.namespace, f.quotas, f.limitRanges, f.pods = n, n.quotas, n.limitRanges, n.podsOf[f.plane.Name]
+	maps.Copy(f.unread, n.unread)
+	for _, vm := range n.vmsOf[f.plane.Name] {
 		f.vms = append(f.vms, *vm)
-	} else if vmpolicy.IndexOf(f.plane, vm.Name) >= 0 {
-		f.namesakes = append(f.namesakes, *vm)
+	}
+	for _, want := range f.members {
+		if vm := n.vms[want.Name]; vm != nil && vm.Labels[vmpolicy.ClusterLabel] != f.plane.Name {
+			f.namesakes = append(f.namesakes, *vm)
+		}
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
@@ -36,10 +35,7 @@ func (f *Facts) checkMembers() Report {
 func (f *Facts) mayHoldData(vm *kubevirtv1.VirtualMachine) bool {
 	o := &member.Objects{Name: vm.Name, Plane: f.plane, VM: vm}
 	if f.unread[kindPVCs] == "" {
-		o.Claims = map[string]*corev1.PersistentVolumeClaim{}
-		for i := range f.pvcs {
-			o.Claims[f.pvcs[i].Name] = &f.pvcs[i]
-		}
+		o = f.namespace.withClaims(o)
 	}
 	return member.Assess(o, time.Time{}).Data != v1alpha1.DataBlank // no disk becomes blank with time
 }

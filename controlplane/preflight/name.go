@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
@@ -15,11 +14,9 @@ import (
 
 // checkNames returns a result for the objects that already have a name that the control plane needs.
 func (f *Facts) checkNames() (r Report) {
-	for i := range f.pdbs {
-		if f.pdbs[i].Name == f.plane.Name && vmpolicy.IsForeign(f.plane, &f.pdbs[i]) {
-			// The controller creates the VMs regardless.
-			r = append(r, nameTaken("PodDisruptionBudget", f.plane.Name).WithFix(fixName).unrelatedToStart())
-		}
+	if pdb := f.namespace.pdbs[f.plane.Name]; pdb != nil && vmpolicy.IsForeign(f.plane, pdb) {
+		// The controller creates the VMs regardless.
+		r = append(r, nameTaken("PodDisruptionBudget", f.plane.Name).WithFix(fixName).unrelatedToStart())
 	}
 	var absent []string
 	for _, vm := range f.members {
@@ -56,13 +53,10 @@ func nameTaken(kind, name string) Result {
 // checkDisksOf takes members without a VM. They get none on a foreign claim, and only with a confirmation on one that an
 // earlier control plane has left.
 func (f *Facts) checkDisksOf(absent []string) (all Report) {
-	claims := map[string]*corev1.PersistentVolumeClaim{}
-	for i := range f.pvcs {
-		claims[f.pvcs[i].Name] = &f.pvcs[i]
-	}
 	var held, heldClaims []string
 	for _, name := range absent {
-		evidence := member.Assess(&member.Objects{Name: name, Plane: f.plane, Claims: claims}, time.Time{}) // no disk becomes blank with time
+		objects := f.namespace.withClaims(&member.Objects{Name: name, Plane: f.plane})
+		evidence := member.Assess(objects, time.Time{}) // no disk becomes blank with time
 		if foreign := f.findForeignClaim(name, evidence); foreign != "" {
 			all = append(all, nameTaken("PersistentVolumeClaim", foreign).WithFix(fixName+", or delete the claim if nothing needs its data"))
 		} else if evidence.Token != "" {

@@ -51,7 +51,11 @@ func ReadReplacement(ctx context.Context, source Source, r Replacement) (*Facts,
 	f.replacement = &replacement{Replacement: r}
 	// The first member stands for all, and a problem that several share is reported for the first that has it.
 	f.members[0], f.members[index] = f.members[index], f.members[0]
-	return f, f.readNamespace(ctx, source)
+	n, err := readNamespace(ctx, source.Reader, r.Plane.Namespace)
+	if err != nil {
+		return nil, err
+	}
+	return f, f.complete(ctx, source, n)
 }
 
 // starting returns the members whose start is checked.
@@ -102,19 +106,18 @@ func (f *Facts) removeReplaced() {
 			r.free(capacity.Amounts{countDataVolumes: 1})
 		}
 	}
-	var kept []corev1.PersistentVolumeClaim
-	for i := range f.pvcs {
-		switch claim := &f.pvcs[i]; {
+	for name, claim := range f.namespace.claims { // a replacement shares its namespace with no other check
+		switch {
 		case !r.deletes(claim):
-			kept = append(kept, *claim)
+			continue
 		case strings.HasPrefix(claim.Name, record.PersistentStateLabel):
 			// KubeVirt may have made it larger than the demand assumes, and will do so again.
 			r.free(capacity.ClaimUsage(ptr.Deref(claim.Spec.StorageClassName, ""), stateSize))
 		default:
 			r.free(claimUsage(claim))
 		}
+		delete(f.namespace.claims, name)
 	}
-	f.pvcs = kept
 }
 
 func (r *replacement) free(usage capacity.Amounts) { r.freed = r.freed.Plus(1, usage) }

@@ -29,8 +29,10 @@ func (f *Facts) checkRoomForReplacement() Report {
 	if unread != nil {
 		return unread
 	}
-	isOld := func(p *capacity.Pod) bool { return p.Member == pod.Member }
-	off := slices.DeleteFunc(slices.Concat(f.cluster.offMembers, f.uncreatedMembers), isOld)
+	isOld := func(p *capacity.Pod) bool {
+		return p.Member == pod.Member || p.Plane == pod.Plane && !f.cluster.created.Has(p.Plane)
+	}
+	off := slices.DeleteFunc(slices.Concat(f.cluster.offMembers, f.cluster.uncreatedMembers), isOld)
 	if short := room.Admit([]*capacity.Pod{pod}, off); short.Exists() {
 		return Report{doubtful("The new VM competes for %s with members that are off or wait for a node.", short.Lacking()).
 			WithFix(fixRoom).withDetail(planesOf(off))}

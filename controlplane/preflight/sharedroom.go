@@ -62,10 +62,8 @@ func (f *Facts) startingPods() (pods []*capacity.Pod) {
 			}
 			pod.Claims = capacity.NextClaims(existing, nil)
 		}
-		for i := range f.pvcs {
-			if f.pvcs[i].Labels[record.PersistentStateLabel] == vm.Name {
-				pod.Claims = append(pod.Claims, f.pvcs[i].Name)
-			}
+		for _, claim := range f.namespace.claimsWith(record.PersistentStateLabel, vm.Name) {
+			pod.Claims = append(pod.Claims, claim.Name)
 		}
 		pods = append(pods, pod)
 	}
@@ -74,7 +72,8 @@ func (f *Facts) startingPods() (pods []*capacity.Pod) {
 
 // podsOfMembersThatAreOff covers the control planes that are not being checked, and includes members that wait for a node.
 func (f *Facts) podsOfMembersThatAreOff() []*capacity.Pod {
-	return slices.DeleteFunc(slices.Concat(f.cluster.offMembers, f.uncreatedMembers), func(p *capacity.Pod) bool { return f.isChecked(p.Plane) })
+	off := slices.Concat(f.cluster.offMembers, f.cluster.uncreatedMembers)
+	return slices.DeleteFunc(off, func(p *capacity.Pod) bool { return f.isChecked(p.Plane) })
 }
 
 // isChecked reports whether the spec of a control plane is being checked, so that its stored one does not count.

@@ -51,7 +51,7 @@ func (f *Facts) checkHostAddresses(plan *network.Plan, host string) (r Report) {
 	}
 	for _, address := range addresses {
 		ip := canonical(address.IP.String())
-		if others := append(f.otherOwners(ip).names(), f.otherPlanes[ip]...); len(others) > 0 {
+		if others := append(f.otherOwners(ip).names(), f.otherPlanesWith(ip)...); len(others) > 0 {
 			r = append(r, Failed.Because("Address %s of %s belongs to a node, a Service or another control plane.", ip, host).
 				WithFix(fixAddress).withDetail(joinTruncated(others)))
 		}

@@ -82,10 +82,7 @@ func (c *cluster) storage() *capacity.Storage {
 
 // findPVC returns nil if the PVC does not exist.
 func (f *Facts) findPVC(name string) *corev1.PersistentVolumeClaim {
-	if i := slices.IndexFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Name == name }); i >= 0 {
-		return &f.pvcs[i]
-	}
-	return nil
+	return f.namespace.claims[name]
 }
 
 // stateDisk is the display name of KubeVirt's PVC for EFI variables.
@@ -100,7 +97,7 @@ func (f *Facts) efiState() disk {
 	}
 	d.class = vmpolicy.StorageClass(f.cluster.classes, f.cluster.kubeVirt.Spec.Configuration.VMStateStorageClass)
 	for _, vm := range f.starting() {
-		if !slices.ContainsFunc(f.pvcs, func(c corev1.PersistentVolumeClaim) bool { return c.Labels[record.PersistentStateLabel] == vm.Name }) {
+		if len(f.namespace.claimsWith(record.PersistentStateLabel, vm.Name)) == 0 {
 			d.missing++
 		}
 	}

@@ -25,10 +25,18 @@ func addressesOf(plane *v1alpha1.VirtualizedControlPlane) []string {
 	return append(vipsOf(plane), staticAddressesOf(plane)...)
 }
 
-func (f *Facts) addAddressesOf(other *v1alpha1.VirtualizedControlPlane) {
-	for _, address := range addressesOf(other) {
-		f.otherPlanes[address] = append(f.otherPlanes[address], "VirtualizedControlPlane "+client.ObjectKeyFromObject(other).String())
+// otherPlanesWith names those that declare a canonical address. It prefers the specs that are being checked to the stored ones.
+func (f *Facts) otherPlanesWith(address string) (names []string) {
+	var keys []client.ObjectKey
+	for _, other := range f.together {
+		if slices.Contains(addressesOf(other.plane), address) {
+			keys = append(keys, client.ObjectKeyFromObject(other.plane))
+		}
 	}
+	for _, key := range append(keys, slices.DeleteFunc(slices.Clone(f.cluster.declaredBy[address]), f.isChecked)...) {
+		names = append(names, "VirtualizedControlPlane "+key.String())
+	}
+	return names
 }
 
 func (f *Facts) isUserManaged() bool {
@@ -74,7 +82,7 @@ func (f *Facts) checkVIP(vip string) Report {
 			elsewhere = append(elsewhere, o)
 		}
 	}
-	switch names := append(conflicts.names(), f.otherPlanes[vip]...); {
+	switch names := append(conflicts.names(), f.otherPlanesWith(vip)...); {
 	case len(names) > 0:
 		return Report{Failed.Because("%s belongs to a node, a Service or another control plane.", vip).WithFix(fixAddress).withDetail(joinTruncated(names))}
 	case len(elsewhere) > 0:
