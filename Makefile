@@ -341,7 +341,7 @@ test-limits: build ## check the limits that do not depend on timing: the program
 .PHONY: bench
 bench: test-limits ## run test-limits, and measure times and resident memory against their limits (needs kubectl)
 	$(TEST) -v -run '^TestSteadyTargetCausesFewWrites' ./controlplane/target
-	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -p 1 ./test/bench ./controlplane/vcp ./vmpolicy
+	$(GO) test -vet=off -run '^$$' -bench . -benchtime 1x -timeout 60m -p 1 ./test/bench ./controlplane/preflight ./controlplane/vcp ./vmpolicy
 
 .PHONY: bench-fence
 bench-fence: ## measure fence_redfish during a flood of wrong logins (downloads it; needs Debian 12)

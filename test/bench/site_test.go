@@ -170,14 +170,21 @@ type commandCost struct {
 	connections int
 }
 
-// run runs a program that must succeed, or report findings.
 func (s *site) run(t testing.TB, program string, args ...string) commandCost {
+	t.Helper()
+	s.server.Connections.Store(0)
+	cost := runCommand(t, s.shell, program, args...)
+	cost.connections = int(s.server.Connections.Load())
+	return cost
+}
+
+// runCommand runs a program that must succeed, or report findings.
+func runCommand(t testing.TB, shell harness.Shell, program string, args ...string) commandCost {
 	t.Helper()
 	const exitFindings = 3
 	var stdout, stderr strings.Builder
-	command := s.shell.Command(t.Context(), program, args...)
+	command := shell.Command(t.Context(), program, args...)
 	command.Stdout, command.Stderr = &stdout, &stderr
-	s.server.Connections.Store(0)
 	started := time.Now()
 	err := command.Run()
 	wall := time.Since(started)
@@ -186,6 +193,5 @@ func (s *site) run(t testing.TB, program string, args ...string) commandCost {
 	}
 	return commandCost{
 		wall: wall, cpu: command.ProcessState.UserTime() + command.ProcessState.SystemTime(), stdout: stdout.String(), stderr: stderr.String(),
-		connections: int(s.server.Connections.Load()),
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -15,6 +16,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 )
@@ -33,6 +35,7 @@ func Cache(t testing.TB, objects []client.Object) cache.Cache {
 		}
 		return toolscache.NewSharedIndexInformer(&source, kind, resync, indexers)
 	}
+	log.SetLogger(logr.Discard()) // without one, controller-runtime prints a stack trace after 30 seconds
 	scheme := hosting.Scheme()
 	options := cache.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), NewInformer: newInformer}
 	cached, err := hosting.NewCache(&rest.Config{}, options)

@@ -6,8 +6,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -72,14 +75,20 @@ var Shapes = map[string]Shape{
 	},
 }
 
-// ControlPlane is [fixture.ControlPlane] with a name, addresses and nodes of its own.
-func ControlPlane(n int) *quorum.Objects {
-	encoded, err := json.Marshal(fixture.ControlPlane(Namespace))
+var encodedFixture = sync.OnceValue(func() string {
+	o := fixture.ControlPlane(Namespace)
+	o.Nodes = nil
+	encoded, err := json.Marshal(o)
 	utilruntime.Must(err)
+	return string(encoded)
+})
+
+// ControlPlane is [fixture.ControlPlane] with a name and addresses of its own, on three of the fleet's nodes. Its field Nodes is nil.
+func ControlPlane(n int) *quorum.Objects {
 	renamed := strings.NewReplacer(
 		`"prod`, `"`+Name(n), "-prod-", "-"+Name(n)+"-", `"uid":"`+Namespace+`"`, `"uid":"`+Name(n)+`"`,
 		"host-0", fixture.Node(3*n%Nodes).Name, "host-1", fixture.Node((3*n+1)%Nodes).Name, "host-2", fixture.Node((3*n+2)%Nodes).Name,
-	).Replace(string(encoded))
+	).Replace(encodedFixture())
 	o := &quorum.Objects{}
 	utilruntime.Must(json.Unmarshal([]byte(renamed), o))
 	for i := range o.VMs {
@@ -93,11 +102,18 @@ func ControlPlane(n int) *quorum.Objects {
 	return o
 }
 
-// Objects returns the nodes, the namespace and the objects of so many control planes.
+// Objects returns so many control planes and their cluster, whose nodes have room for 1,000.
 func Objects(planes int, shape Shape) []client.Object {
-	all := []client.Object{&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: Namespace}}}
+	all := []client.Object{
+		&corev1.Namespace{Name: Namespace},
+		&kubevirtv1.KubeVirt{Namespace: "kubevirt", Name: "kubevirt", Status: kubevirtv1.KubeVirtStatus{ObservedKubeVirtVersion: "v1.9.0"}},
+		&storagev1.StorageClass{Name: "shared", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}},
+	}
 	for n := range Nodes {
-		all = append(all, fixture.Node(n))
+		node := fixture.Node(n)
+		node.Status.Allocatable[corev1.ResourceCPU] = resource.MustParse("1k")
+		node.Status.Allocatable[corev1.ResourceMemory] = resource.MustParse("4Ti")
+		all = append(all, node)
 	}
 	for n := range planes {
 		o := ControlPlane(n)
