@@ -39,6 +39,13 @@ var (
 		namespaceLabel, planeLabel, "reason")
 	etcdMetric = newDesc("control_plane_etcd_verified", "1 if a failed etcd would be noticed, else 0. Only installed control planes have it.", namespaceLabel, planeLabel)
 
+	lostMetric = newDesc("control_plane_member_lost", "Always 1, for each member whose node is not ready, or that no node takes.",
+		namespaceLabel, planeLabel, "member", "host", "cause")
+	expiryMetric = newDesc("control_plane_certificate_expiry_timestamp_seconds",
+		"When the first of the serving certificates of the target cluster's API servers expires.", namespaceLabel, planeLabel)
+	lifetimeMetric = newDesc("control_plane_certificate_lifetime_seconds",
+		"Time from the start of that certificate's validity to its end.", namespaceLabel, planeLabel)
+
 	maintenancesMetric = newDesc("host_maintenances", "HostMaintenances by phase.", "phase")
 	phaseMetric        = newDesc("host_maintenance_phase", "Always 1, labeled with the phase of the HostMaintenance.", "maintenance", "phase")
 	stepMetric         = newDesc("host_maintenance_step_age_seconds", "Time that the node under maintenance has spent in its step.", "maintenance", "host", "step")
@@ -53,7 +60,8 @@ type collector func(chan<- prometheus.Metric)
 func (collector) Describe(out chan<- *prometheus.Desc) {
 	for _, metric := range []*prometheus.Desc{
 		planesMetric, stateMetric, guardedMetric, enabledMetric, desiredMetric, healthyMetric, quorumMetric, failedMetric, blockedMetric,
-		waitingMetric, stalledMetric, failoverMetric, etcdMetric, maintenancesMetric, phaseMetric, stepMetric,
+		waitingMetric, stalledMetric, failoverMetric, etcdMetric, lostMetric, expiryMetric, lifetimeMetric,
+		maintenancesMetric, phaseMetric, stepMetric,
 	} {
 		out <- metric
 	}
@@ -106,9 +114,22 @@ func collectPlanes(groups []*quorum.Group, hosts quorum.Nodes, requests []mainte
 		reason, blocker := g.CheckNodes()
 		out.set(blockedMetric, oneIf(blocker.Exists()), g.Namespace, g.Name, reason)
 		out.set(waitingMetric, len(maintenance.Waits(g, hosts, requests)), g.Namespace, g.Name)
+		collectLostMembers(g, hosts, out)
+		if c := g.TargetCertificate(); c.Exists() {
+			out.set(expiryMetric, int(c.NotAfter), g.Namespace, g.Name)
+			out.set(lifetimeMetric, int(c.NotAfter-c.NotBefore), g.Namespace, g.Name)
+		}
 	}
 	for state, n := range totals {
 		out.set(planesMetric, n, string(state))
+	}
+}
+
+func collectLostMembers(g *quorum.Group, hosts quorum.Nodes, out gauges) {
+	for _, m := range g.Members {
+		if host, isLost := hosts.LostOn(g, m); isLost {
+			out.set(lostMetric, 1, g.Namespace, g.Name, m.Name, host, string(m.Cause()))
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package controlplane
 
 import (
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -119,6 +121,69 @@ func TestMetricsShowAStalledChangeAndFailoverRoom(t *testing.T) {
 		require.Subset(t, scrape(t, cache), map[string]float64{
 			"control_plane_stalled prod cp1 ImportFailed": want, "control_plane_failover_ready prod cp1 RoomUsedUp": want,
 		})
+	}
+}
+
+// scrapeMatching returns the samples of a control plane whose names have the prefix.
+func scrapeMatching(t *testing.T, o *quorum.Objects, prefix string) map[string]float64 {
+	t.Helper()
+	builder := fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithObjects(fixture.Namespaced(o)...)
+	for _, node := range o.Nodes {
+		builder.WithObjects(node)
+	}
+	samples := scrape(t, builder.Build())
+	maps.DeleteFunc(samples, func(name string, _ float64) bool { return !strings.HasPrefix(name, prefix) })
+	return samples
+}
+
+func TestMetricsShowTheFirstCertificateToExpireOnlyWhileConnected(t *testing.T) {
+	const prefix = "control_plane_certificate_"
+	o := fixture.ControlPlane("cp1")
+	for i, c := range []quorum.Certificate{{NotBefore: 100, NotAfter: 900}, {NotBefore: 200, NotAfter: 500}, {}} {
+		o.VMs[i].Annotations[markers.TargetHealth] = quorum.Verdict{Version: quorum.VerdictVersion, Certificate: c}.Encode()
+	}
+	require.Empty(t, scrapeMatching(t, o, prefix))
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
+	require.Equal(t, map[string]float64{
+		prefix + "expiry_timestamp_seconds prod cp1": 500, prefix + "lifetime_seconds prod cp1": 300,
+	}, scrapeMatching(t, o, prefix))
+}
+
+func TestMetricsNameALostMemberAndItsNode(t *testing.T) {
+	const prefix = "control_plane_member_lost "
+	type edit = func(*quorum.Objects)
+	dies := func(o *quorum.Objects) { o.Nodes["host-0"].Status.Conditions = nil }
+	cordoned := func(o *quorum.Objects) { o.Nodes["host-0"].Spec.Unschedulable = true }
+	deleted := func(o *quorum.Objects) { delete(o.Nodes, "host-0") }
+	notInstalled := func(o *quorum.Objects) { o.Plane.Status.Members[0].Installed = false }
+	starts := func(o *quorum.Objects) {
+		o.VMIs[0].Status = kubevirtv1.VirtualMachineInstanceStatus{Phase: kubevirtv1.Scheduling}
+		o.Launchers[0].Spec.NodeName = ""
+	}
+	fitsNowhere := func(o *quorum.Objects) {
+		o.VMIs[0].Status.Conditions = []kubevirtv1.VirtualMachineInstanceCondition{{Type: "PodScheduled", Reason: "Unschedulable"}}
+	}
+	for name, c := range map[string]struct {
+		edits []edit
+		want  string
+	}{
+		"healthy":                  {nil, ""},
+		"not fenced":               {[]edit{dies}, "NodeLost prod cp1 host-0 prod-0"},
+		"not installed":            {[]edit{dies, notInstalled}, ""},
+		"fenced and moving":        {[]edit{dies, starts}, ""},
+		"fenced without a spare":   {[]edit{dies, starts, fitsNowhere}, "NodeFailed prod cp1 host-0 prod-0"},
+		"its node is deleted":      {[]edit{deleted, starts, fitsNowhere}, "NoNode prod cp1  prod-0"},
+		"it waits for maintenance": {[]edit{cordoned, starts, fitsNowhere}, ""},
+	} {
+		o := fixture.ControlPlane("cp1")
+		for _, edit := range c.edits {
+			edit(o)
+		}
+		want := map[string]float64{}
+		if c.want != "" {
+			want[prefix+c.want] = 1
+		}
+		require.Equal(t, want, scrapeMatching(t, o, prefix), name)
 	}
 }
 

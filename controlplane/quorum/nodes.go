@@ -5,6 +5,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
 // Nodes holds the hosting cluster's nodes by name. They are read-only.
@@ -49,6 +50,25 @@ func (nodes Nodes) Failed(g *Group) int {
 		failed--
 	}
 	return failed
+}
+
+// LostOn reports whether an installed member is down for want of a node: its own is not ready, or it fits on none and waits
+// for no maintenance. Unless a fence or a reboot ends that within minutes, it takes a person. host is the node that it ran on
+// or needs, or "" if there is no such node, as after its deletion.
+func (nodes Nodes) LostOn(g *Group, m *Member) (host string, isLost bool) {
+	if !m.IsCounted() || !m.isDown() {
+		return "", false
+	}
+	if m.Phase == v1alpha1.MemberLost {
+		return m.Node, true
+	}
+	if !m.Unschedulable || nodes.Awaited(g, m) {
+		return "", false
+	}
+	if failed := nodes.failedNodes(g, m); len(failed) > 0 {
+		return failed[0], true
+	}
+	return nodes.WithDisksOf(m), true
 }
 
 // On returns the members that are starting, running or stopping on the node.

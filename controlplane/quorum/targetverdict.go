@@ -42,6 +42,8 @@ type Verdict struct {
 	Left int64 `json:"left,omitempty"`
 	// OtherNodes is the same for all members. It is zero if the target cluster could not be queried.
 	OtherNodes OtherNodes `json:"otherNodes,omitzero"`
+	// Certificate is the same for all members. It stays while the target cluster cannot be queried, as after its expiry.
+	Certificate Certificate `json:"certificate,omitzero"`
 	// Since is when VMIUID or the message of Problem last changed.
 	Since time.Time `json:"since"`
 	// SecretVersion is the resourceVersion of the kubeconfig Secret that the check used.
@@ -53,6 +55,30 @@ type Verdict struct {
 
 	// predatesWasConnected is true in an Unknown verdict of 0.1.0, which did not record that.
 	predatesWasConnected bool
+}
+
+// Certificate is the validity of an API server's serving certificate, in Unix seconds. It is zero if none has been seen.
+type Certificate struct {
+	NotBefore int64 `json:"notBefore"`
+	NotAfter  int64 `json:"notAfter"`
+}
+
+// Exists reports whether a certificate has been seen.
+func (c Certificate) Exists() bool { return c != Certificate{} }
+
+// ExpiresBefore treats the zero value as one that never expires.
+func (c Certificate) ExpiresBefore(other Certificate) bool {
+	return c.Exists() && (!other.Exists() || c.NotAfter < other.NotAfter)
+}
+
+// TargetCertificate returns the first to expire of the target cluster's serving certificates that the controller has seen lately.
+func (g *Group) TargetCertificate() (first Certificate) {
+	for _, m := range g.Members {
+		if c := m.storedVerdict.Certificate; c.ExpiresBefore(first) {
+			first = c
+		}
+	}
+	return first
 }
 
 // MachineConfigState is empty unless the machine-config operator is changing a Node or has failed to.
@@ -87,8 +113,7 @@ func VerdictOf(vm *kubevirtv1.VirtualMachine) Verdict {
 	}
 }
 
-// fromVersion1 returns a verdict of the current version. The controller then rewrites the annotation only when the verdict
-// changes, so the old guards that still run during an upgrade can go on reading it.
+// fromVersion1 returns a verdict of the current version.
 func fromVersion1(v Verdict, message string) Verdict {
 	v.Version = VerdictVersion
 	if !v.Problem.Exists() { // 0.5.0 and earlier stored only the text

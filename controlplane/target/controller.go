@@ -54,8 +54,10 @@ type reconciler struct {
 	logger    *slog.Logger
 	deadlines deadlines
 	// sightings maps each control plane to those of its last poll. Storing them would cost a write for each poll.
-	sightings  sync.Map
-	namespaces hosting.Namespaces
+	sightings sync.Map
+	// certificates maps each control plane to its *certificateWatch, which only its own poll uses.
+	certificates sync.Map
+	namespaces   hosting.Namespaces
 	// hostingCalls is held for a call to the hosting cluster, and never while a target cluster is queried.
 	hostingCalls semaphore
 }
@@ -91,6 +93,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	if group.Target == nil {
 		r.deadlines.forget(request.NamespacedName)
 		r.sightings.Delete(request.NamespacedName)
+		r.certificates.Delete(request.NamespacedName)
 		return reconcile.Result{}, r.removeVerdicts(ctx, objects)
 	}
 	if !r.namespaces.Contains(request.Namespace) {
@@ -143,6 +146,7 @@ func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
 		p.state, p.err = r.query(ctx, plane, &secret)
 	}
 	p.time = r.now()
+	p.certificate = r.watchCertificate(group, p)
 	// A failed poll forgets the sightings: a renewal at some time during an outage does not show that its writer is alive now.
 	stored, _ := r.sightings.LoadAndDelete(plane)
 	if p.err == nil {

@@ -199,6 +199,7 @@ func TestNewVMIIsNotHealthyWhileNodeReportsOldBootID(t *testing.T) {
 			}
 			s.target = withFirstNode("", "", "second")
 			v := s.verdicts()[0]
+			v.Certificate = quorum.Certificate{}
 			require.Equal(t, quorum.Verdict{OtherNodes: quorum.OtherNodes{Members: 3}, Version: 2, VMIUID: "second", BootID: "second", Since: s.time}, v)
 		})
 	}

@@ -7,12 +7,16 @@ import (
 
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // cluster is a target's API server. Its address and responses are untrusted.
 type cluster struct {
 	url, token string
 	client     *http.Client
+	// certificate is that of the API server which sent the last response.
+	certificate quorum.Certificate
 }
 
 // connect uses only inline kubeconfig data: a plugin would run a tenant's command here, and a token file would leak our

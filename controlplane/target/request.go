@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // Limits on the memory and time that a hostile target can consume.
@@ -88,6 +89,10 @@ func (c *cluster) do(request *http.Request) (status int, body []byte, err error)
 		return 0, nil, err
 	}
 	defer func() { _ = response.Body.Close() }()
+	if response.TLS != nil && len(response.TLS.PeerCertificates) > 0 {
+		leaf := response.TLS.PeerCertificates[0]
+		c.certificate = quorum.Certificate{NotBefore: leaf.NotBefore.Unix(), NotAfter: leaf.NotAfter.Unix()}
+	}
 	body, err = io.ReadAll(io.LimitReader(response.Body, maxResponseBytes))
 	return response.StatusCode, body, err
 }

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 )
 
 // snapshot is the state of a target whose API server is ready.
@@ -25,6 +27,8 @@ type snapshot struct {
 	etcd, voters, operatorLease item
 	// limited is true if a permission is missing that 0.4.0 and earlier did not ask for.
 	limited bool
+	// certificate is that of the API server which has answered.
+	certificate quorum.Certificate
 }
 
 // maxMembers limits the requests and the time that a hostile target can cause.
@@ -42,7 +46,7 @@ func (c *cluster) readState(ctx context.Context) (*snapshot, error) {
 	if err := c.get(ctx, "/readyz", nil); err != nil {
 		return nil, err
 	}
-	var s snapshot
+	s := snapshot{certificate: c.certificate}
 	for _, read := range []func(context.Context, *snapshot) error{c.readEtcd, c.readNodes, c.readNodeLeases} {
 		if err := read(ctx, &s); err != nil {
 			return nil, err

@@ -65,9 +65,8 @@ func serve(t testing.TB, rs *responses) []byte {
 	return serveFunc(t, func(r *http.Request) string { return rs.to(r) })
 }
 
-func serveFunc(t testing.TB, respond func(*http.Request) string) []byte {
-	t.Helper()
-	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+func handler(respond func(*http.Request) string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
 		switch body := respond(r); {
 		case r.Header.Get("Authorization") != "Bearer s3cret", body == "":
 			http.Error(w, "s3cret", http.StatusNotFound)
@@ -80,7 +79,12 @@ func serveFunc(t testing.TB, respond func(*http.Request) string) []byte {
 			text, _ := yaml.YAMLToJSON([]byte(body))
 			_, _ = w.Write(text)
 		}
-	}))
+	}
+}
+
+func serveFunc(t testing.TB, respond func(*http.Request) string) []byte {
+	t.Helper()
+	server := httptest.NewTLSServer(handler(respond))
 	t.Cleanup(server.Close)
 	ca := base64.StdEncoding.EncodeToString(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
 	return kubeconfig(fmt.Sprintf("server: %q, certificate-authority-data: %s", server.URL, ca), "token: s3cret")

@@ -20,6 +20,8 @@ type poll struct {
 	liveness   livenessCheck
 	results    map[string]result
 	otherNodes quorum.OtherNodes
+	// certificate is the first to expire of those that this poll and the recent ones have seen.
+	certificate quorum.Certificate
 	// generation is that of the spec, or 0 if the control plane is unmanaged.
 	generation int64
 	time       time.Time
@@ -34,7 +36,7 @@ const oldBootTimeout = 10 * time.Minute
 // verdictFor returns the member's next verdict.
 func (p *poll) verdictFor(m *quorum.Member) quorum.Verdict {
 	previous := quorum.VerdictOf(m.VM)
-	next := quorum.Verdict{Version: quorum.VerdictVersion, VMIUID: m.VMIUID, SecretVersion: p.secretVersion}
+	next := quorum.Verdict{Version: quorum.VerdictVersion, VMIUID: m.VMIUID, SecretVersion: p.secretVersion, Certificate: p.certificate}
 	if p.err == nil {
 		p.describe(m, &next)
 	} else {

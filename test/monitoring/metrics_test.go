@@ -84,9 +84,19 @@ const blockedScrape = `
 kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberRestarting + `"} 1
 kubevirt_redfish_control_plane_drain_blocked{reason="` + v1alpha1.ReasonMemberInstalling + `"} 1`
 
+// memberScrape has the series that need a member with a VM. The controller's own tests produce them.
+const memberScrape = `
+# TYPE kubevirt_redfish_control_plane_member_lost gauge
+kubevirt_redfish_control_plane_member_lost{member="a",host="a",cause="NodeLost"} 1
+# TYPE kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds gauge
+kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds 1
+# TYPE kubevirt_redfish_control_plane_certificate_lifetime_seconds gauge
+kubevirt_redfish_control_plane_certificate_lifetime_seconds 1`
+
 func TestRulesAndDashboardUseOnlyExportedMetrics(t *testing.T) {
 	controller := startController(t)
 	scrapes := map[string]string{"server": scrapeServer(t), "controller": scrape(t, controller, "kubevirt_redfish_control_planes")}
+	scrapes["controller"] += memberScrape
 	for component, text := range scrapes {
 		metrics := parseScrape(text + kubeVirtScrape + blockedScrape)
 		for _, r := range readRules(t, component) {

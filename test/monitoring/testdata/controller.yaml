@@ -137,6 +137,83 @@ tests:
           - {value: 1, labels: '{alertname="KubeVirtRedfishMemberFailed", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
       - {expr: *firing, eval_time: 21m, exp_samples: []}
 
+  - name: a node dies and is not fenced, and another is deleted
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeLost"}', values: 1x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", instance="b"}', values: 1x30}
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeLost", instance="b"}', values: 1x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="dev", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="dev", namespace="bmc", member="dev-0", cause="NoNode"}', values: 1x20 stale}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="unmanaged", namespace="bmc"}', values: 0x30}
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="unmanaged", namespace="bmc", member="unmanaged-0", host="host-1", cause="NodeLost"}', values: 1x30}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 14m, exp_samples: []}
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberLost", severity="critical", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeLost"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberLost", severity="critical", control_plane_namespace="cp1", control_plane="dev", namespace="bmc", member="dev-0", cause="NoNode"}'}
+      - {expr: *firing, eval_time: 22m, exp_samples: []}
+
+  - name: a node is fenced, after which one member moves, and one has its disks there
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeLost"}', values: 1x9 stale}
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeFailed"}', values: _x10 1x30}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="dev", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_member_lost{control_plane_namespace="cp1", control_plane="dev", namespace="bmc", member="dev-0", host="host-1", cause="NodeLost"}', values: 1x9 stale}
+    promql_expr_test:
+      - {expr: *everFired, eval_time: 24m, exp_samples: []}
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishMemberLost", severity="critical", control_plane_namespace="cp1", control_plane="prod", namespace="bmc", member="prod-0", host="host-1", cause="NodeFailed"}'}
+
+  # The time starts at 0, so an expiry is also the time that is left.
+  - name: certificates with 30 of 365 days left, with 2 of 30, and one that has expired
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 2592000x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 31536000x130}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 172800x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 2592000x130}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="expired", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="expired", namespace="bmc"}', values: 0x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="expired", namespace="bmc"}', values: 31536000x130}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 59m, exp_samples: []}
+      - expr: *firing
+        eval_time: 1h
+        exp_samples:
+          - {value: 1, labels: '{alertname="KubeVirtRedfishTargetCertificateExpiring", severity="warning", control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishTargetCertificateExpiring", severity="warning", control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}'}
+          - {value: 1, labels: '{alertname="KubeVirtRedfishTargetCertificateExpiring", severity="warning", control_plane_namespace="cp1", control_plane="expired", namespace="bmc"}'}
+
+  - name: certificates with 40 of 365 days left, with 5 of 30, and an expired one that is renewed after a stop
+    interval: 1m
+    input_series:
+      - *up
+      - *guarded
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 3456000x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="prod", namespace="bmc"}', values: 31536000x130}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 432000x130}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="monthly", namespace="bmc"}', values: 2592000x130}
+      - {series: 'kubevirt_redfish_control_plane_guard_enabled{control_plane_namespace="cp1", control_plane="stopped", namespace="bmc"}', values: 1x130}
+      - {series: 'kubevirt_redfish_control_plane_state{control_plane_namespace="cp1", control_plane="stopped", namespace="bmc", state="Stopped"}', values: 1x70 0x60}
+      - {series: 'kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds{control_plane_namespace="cp1", control_plane="stopped", namespace="bmc"}', values: 0x100 2592000x30}
+      - {series: 'kubevirt_redfish_control_plane_certificate_lifetime_seconds{control_plane_namespace="cp1", control_plane="stopped", namespace="bmc"}', values: 2592000x130}
+    promql_expr_test:
+      - {expr: *everFired, eval_time: 130m, exp_samples: []}
+
   - name: a member waits for a node that was never uncordoned, while others wait for their installer
     interval: 1m
     input_series:
