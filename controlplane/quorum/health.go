@@ -70,6 +70,10 @@ func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 		return
 	}
 	if p := verdict.problem(); p.Exists() {
+		// The Lease of a guest that boots is still that of its previous run, so nothing has stopped.
+		if p.Cause == problem.APIServerSilent && !verdict.Inconclusive && m.mayBeBooting(t, now) {
+			p.Detail = "waiting for its API server to start"
+		}
 		m.fail(p)
 		m.Unknown = verdict.Unknown || verdict.Inconclusive
 		return

@@ -61,6 +61,27 @@ func TestMigratingMemberWithAnInconclusiveVerdictIsNeitherUpNorDown(t *testing.T
 	require.Equal(t, quorum.Unknown, g.State())
 }
 
+func TestBootingMemberIsNotSaidToHaveStopped(t *testing.T) {
+	const silent = `"v": 2, "parts": {"cause": "APIServerSilent", "detail": "it has stopped"}`
+	for name, c := range map[string]struct {
+		uptime      time.Duration
+		last, phase v1alpha1.MemberPhase
+	}{
+		"booting":            {time.Minute, v1alpha1.MemberStarting, v1alpha1.MemberStarting},
+		"it was healthy":     {5 * time.Minute, v1alpha1.MemberHealthy, v1alpha1.MemberUnhealthy},
+		"past start timeout": {time.Hour, v1alpha1.MemberStarting, v1alpha1.MemberUnhealthy},
+	} {
+		g := observeWithVerdicts(silent, fixture.Started.Add(c.uptime), func(o *quorum.Objects) {
+			o.Plane.Status.Members[0].Instance, o.Plane.Status.Members[0].Phase = o.VMIs[0].UID, c.last
+		})
+		m := g.Members[0]
+		require.Equal(t, c.phase, m.Phase, name)
+		require.EqualValues(t, "APIServerSilent", m.Cause(), name)
+		require.Equal(t, c.phase == v1alpha1.MemberUnhealthy, m.HealthProblem.Detail == "it has stopped", name)
+		require.False(t, g.DisruptionAllowed(), name)
+	}
+}
+
 // observeWithVerdicts gives each member a verdict with these JSON fields.
 func observeWithVerdicts(fields string, now time.Time, edits ...edit) *quorum.Group {
 	o := fixture.ControlPlane("cp1")

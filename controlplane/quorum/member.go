@@ -139,13 +139,18 @@ func (m *Member) setRunningPhase(t Timing, now time.Time) {
 		m.setInstallPhase(t, now)
 	case m.Unknown:
 		m.Phase = v1alpha1.MemberUnknown
-	case !m.WasHealthy && now.Before(m.Started.Add(t.Start)):
+	case m.mayBeBooting(t, now):
 		m.Phase = v1alpha1.MemberStarting
 		m.Since = m.Started
 		m.Until = m.Started.Add(t.Start)
 	default:
 		m.Phase = v1alpha1.MemberUnhealthy
 	}
+}
+
+// mayBeBooting reports whether a running guest still has time to pass its checks for the first time.
+func (m *Member) mayBeBooting(t Timing, now time.Time) bool {
+	return !m.WasHealthy && now.Before(m.Started.Add(t.Start))
 }
 
 // mayRunDisc reports whether a live ISO with a guest agent may be posing as the installed system. An installer's reboot
