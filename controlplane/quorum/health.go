@@ -48,6 +48,11 @@ func (o *Objects) haveVerdictsExpired(now time.Time) bool {
 	return !o.VerdictsExpire.IsZero() && !now.Before(o.VerdictsExpire)
 }
 
+// Stabilization returns how long a member must pass every check before it is healthy. It needs only Plane and VMs.
+func (o *Objects) Stabilization() time.Duration {
+	return o.healthConfig(&Group{}).Stabilization.Value()
+}
+
 // checkHealth sets a running member's Ready if all checks pass, or else the problem that the first one finds.
 func (m *Member) checkHealth(verdict *Verdict, t Timing, now time.Time) {
 	isConnected := verdict != nil

@@ -67,7 +67,7 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 
 	output := e.connect(0, "cp")
 	require.Contains(t, output, "health: {target: {secretName: cp-target}}")
-	e.eventually("a Lease is seen to change", func() bool { return !quorum.VerdictOf(e.vm("node-1")).Problem.Exists() })
+	require.Zero(t, quorum.VerdictOf(e.vm("node-1")).Problem, "a Lease has been seen to change")
 	require.NotContains(t, output, "wait for its etcd", "the lab's etcd does not run in pods")
 	e.eventually("the condition says what is checked", func() bool {
 		return strings.Contains(p.waitCondition(v1alpha1.EtcdVerified, "False", "EtcdNotVerified"), "only its API server and nodes are checked")

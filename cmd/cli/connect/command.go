@@ -28,8 +28,9 @@ health of its etcd, they still wait, and the command prints how to accept that.
 
 The command creates a read-only ServiceAccount in the target cluster, and stores
 its kubeconfig in a Secret next to the VirtualizedControlPlane. It then sets
-spec.health.target, and waits for the controller's first check. The
-administrator's credentials in FILE are used only for this, and are not stored.`
+spec.health.target, and waits until the controller has judged the members, which
+takes a little longer than spec.health.stabilization. The administrator's
+credentials in FILE are used only for this, and are not stored.`
 
 // NewCommand returns the command connect.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
@@ -51,7 +52,7 @@ func NewCommand(factory cmdutil.Factory) *cobra.Command {
 	flags.StringVar(&f.Server, "target-server", "",
 		"Have the controller reach the target cluster's API server at this `URL`. The default is the one in --target-kubeconfig.")
 	flags.DurationVar(&f.Timeout, "timeout", time.Minute,
-		"Wait at most this `TIME` for the target cluster, and as long again for the controller.")
+		"Wait at most this `TIME` for the target cluster, and as long again for each step of the controller.")
 	factory.WithCluster(cmd, cmdutil.ClusterCommand{Changes: cmdutil.Always, Run: func(ctx context.Context, c *cmdutil.Connection, _ []string) error {
 		f.Hosting, f.Plane.Namespace, f.Out = c.Client, c.Namespace, cmd.OutOrStdout()
 		return Run(ctx, f.Options)

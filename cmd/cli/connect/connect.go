@@ -9,9 +9,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
@@ -25,7 +23,7 @@ type Options struct {
 	Target  *Admin
 	// Server is the https URL at which the controller reaches the target cluster. It defaults to Target's.
 	Server string
-	// Timeout limits the setup, and then the wait for the controller.
+	// Timeout limits the setup, and then each wait for the controller.
 	Timeout time.Duration
 	Out     io.Writer
 }
@@ -37,20 +35,7 @@ func Run(ctx context.Context, o Options) error {
 	if err != nil {
 		return err
 	}
-	o.printf("Waiting for the controller's next check.\n")
-	waiting, cancel := context.WithTimeout(ctx, o.Timeout)
-	defer cancel()
-	members, err := p.waitForVerdicts(waiting, cmdutil.Progress(func(line string) { o.printf("%s\n", line) }))
-	if err != nil {
-		return err
-	}
-	for _, m := range members {
-		if m.Unknown {
-			return fmt.Errorf("the controller reports: %s; %s; if it needs another address, pass --target-server", text.Excerpt(m.Problem.String()), p.restore(ctx))
-		}
-	}
-	o.report(p, members)
-	return nil
+	return o.awaitController(ctx, p)
 }
 
 func (o *Options) setUp(ctx context.Context) (*controlPlane, error) {
@@ -79,23 +64,28 @@ func (o *Options) setUp(ctx context.Context) (*controlPlane, error) {
 	return p, p.enableChecks(ctx)
 }
 
-// member is a VM with the controller's verdict.
-type member struct {
-	name string
-	quorum.Verdict
-}
+const stillWaiting = "Drains and rollouts wait for that."
 
 func (o *Options) report(p *controlPlane, members []member) {
+	var problems text.Groups
 	for _, m := range members {
 		// The first check always has that cause, which says nothing about the target cluster.
 		if m.Problem.Exists() && m.Problem.Cause != problem.TargetNotWatchedYet {
-			o.printf("%s: %s\n", m.name, text.Excerpt(m.Problem.String()))
+			problems.Add(m.name, text.Excerpt(m.Problem.String()))
 		}
+	}
+	for _, line := range problems.Lines() {
+		o.printf("%s\n", line)
 	}
 	if slices.ContainsFunc(members, func(m member) bool { return m.NodesOnly }) {
 		o.reportUnverified(p)
 	} else {
 		o.printf("%s is connected: drains and rollouts now go by the health of its etcd.\n", o.Plane)
+	}
+	if slices.ContainsFunc(members, member.isUndecided) {
+		o.printf("The controller has yet to see the target cluster renew its Leases. %s\n", stillWaiting)
+	} else if left := p.timeUntilStable(members); left > 0 {
+		o.printf("The members' stabilization period ends in %s. %s\n", left.Round(time.Second), stillWaiting)
 	}
 	if p.group.Target != nil {
 		return

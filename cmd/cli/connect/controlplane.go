@@ -3,7 +3,6 @@ package connect
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,7 +17,6 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/cmd/cmdutil"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
@@ -26,8 +24,6 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
-
-const pollInterval = 250 * time.Millisecond
 
 // controlPlane is a control plane in the hosting cluster. It needs permissions in its namespace only.
 type controlPlane struct {
@@ -37,6 +33,8 @@ type controlPlane struct {
 	vcp *v1alpha1.VirtualizedControlPlane
 	// group is the state before any change. It knows only the VMs and the spec.
 	group *quorum.Group
+	// stabilization is as of the last read of the VMs.
+	stabilization time.Duration
 	// secret has no resourceVersion until it exists.
 	secret *corev1.Secret
 	// undo reverts the writes so far, in the order they were made.
@@ -63,7 +61,9 @@ func (p *controlPlane) readGroup(ctx context.Context) (*quorum.Group, error) {
 	if err := p.client.List(ctx, &vms, client.InNamespace(p.key.Namespace), client.MatchingLabels{markers.Cluster: p.key.Name}); err != nil {
 		return nil, fmt.Errorf("failed to list the VMs of %s: %w", p.key, err)
 	}
-	group := quorum.Observe(&quorum.Objects{Namespace: p.key.Namespace, Name: p.key.Name, Plane: p.vcp, VMs: vms.Items}, time.Now())
+	objects := &quorum.Objects{Namespace: p.key.Namespace, Name: p.key.Name, Plane: p.vcp, VMs: vms.Items}
+	p.stabilization = objects.Stabilization()
+	group := quorum.Observe(objects, time.Now())
 	if group.First(func(m *quorum.Member) bool { return m.VM != nil }) == nil {
 		return nil, fmt.Errorf("namespace %s has no VMs of a control plane named %s", p.key.Namespace, p.key.Name)
 	}
@@ -159,33 +159,4 @@ func (p *controlPlane) restore(ctx context.Context) string {
 		}
 	}
 	return "the previous settings were restored"
-}
-
-// waitForVerdicts waits until the controller has checked every member with the Secret and the permissions as they are now.
-func (p *controlPlane) waitForVerdicts(ctx context.Context, report func(line string)) (members []member, err error) {
-	err = cmdutil.Wait{Interval: pollInterval, Report: report}.Until(ctx, func(ctx context.Context) (bool, error) {
-		group, err := p.readGroup(ctx)
-		if err != nil {
-			return false, err
-		}
-		members = nil
-		for _, m := range group.Members {
-			if m.VM == nil {
-				continue
-			}
-			verdict := quorum.VerdictOf(m.VM)
-			if verdict.SecretVersion != p.secret.ResourceVersion || verdict.Limited {
-				return false, nil
-			}
-			members = append(members, member{m.Name, verdict})
-		}
-		return true, nil
-	})
-	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return nil, errors.New("the settings are stored, but the controller has not checked the target cluster within --timeout; see `kubevirt-redfish status`")
-	}
-	if err != nil {
-		return nil, fmt.Errorf("the settings are stored, but the controller's check is unknown: %w; see `kubevirt-redfish status`", err)
-	}
-	return members, nil
 }

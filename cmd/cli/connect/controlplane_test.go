@@ -2,8 +2,10 @@ package connect
 
 import (
 	"context"
+	"io"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
@@ -29,7 +31,7 @@ func waitWithFailure(t *testing.T, failure error) ([]member, error) {
 		},
 	}).Build()
 	p := &controlPlane{client: cluster, key: client.ObjectKeyFromObject(o.Plane), vcp: o.Plane, secret: &corev1.Secret{}}
-	return p.waitForVerdicts(t.Context(), nil)
+	return (&Options{Out: io.Discard, Timeout: time.Minute}).waitForVerdicts(t.Context(), p, member.isUndecided)
 }
 
 func TestWaitingForTheControllerOutlastsAnOutage(t *testing.T) {
