@@ -31,7 +31,7 @@ func TestWideAndNameFormats(t *testing.T) {
 	require.Regexp(t, `FOR +PROBLEM\n`, output("status"))
 	wide := output("status vcp/prod -o wide")
 	require.Regexp(t, `FOR +DATA +AGENT +ADDRESSES +PROBLEM\n.* prod-0 .* Used +yes +192\.0\.2\.7\s`, wide)
-	require.Regexp(t, `SAFE TO DRAIN\n.* cp1/prod-0 `, wide)
+	require.Regexp(t, `MEMBERS +DRAINABLE\n.* cp1/prod-0 `, wide)
 	require.Equal(t, "hm/kernel\n", output("maintain --name kernel --dry-run -o name "+fixture.Node(0).Name))
 }
 

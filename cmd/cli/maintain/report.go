@@ -72,6 +72,8 @@ type Member struct {
 	Since   time.Time            `json:"since,omitzero"`
 	Problem string               `json:"problem,omitempty"`
 	Cause   problem.Cause        `json:"cause,omitempty"`
+	// OutdatedKubeVirt is true if it still runs the version of KubeVirt from before an upgrade.
+	OutdatedKubeVirt bool `json:"outdatedKubeVirt,omitempty"`
 
 	problem problem.Problem
 	// details are the cells that -o wide adds. They are nil otherwise, so that --watch ignores changes that it would not show.
@@ -116,18 +118,39 @@ func (c runner) PrintReport(r *Report) {
 		rows = append(rows, []string{m.Name, string(m.Phase), m.Progress, m.Message})
 	}
 	c.printTable("MAINTENANCE\tPHASE\tDONE\tMESSAGE", rows)
-	c.printLines("problem: ", problem.Messages(problems))
-	c.printLines("blocked: ", withoutRepeatedRemedies(r.blockers(), problems))
+	c.printLines("problem: ", problems.lines())
+	c.printLines("blocked: ", withoutRepetitions(r.blockers(), problems))
 	c.printLines("warning: ", r.Warnings)
 }
 
-// withoutRepeatedRemedies returns the messages of the blockers. It leaves out the remedies that are already printed.
-func withoutRepeatedRemedies(blockers, printed []problem.Problem) (lines []string) {
+// withoutRepetitions returns the messages of the blockers. It leaves out the details and remedies that are already printed.
+func withoutRepetitions(blockers []problem.Problem, printed *memberProblems) (lines []string) {
+	isPrinted := map[string]bool{}
+	for _, p := range printed.Keys() {
+		isPrinted[": "+p.Detail] = true
+		isPrinted[p.Remedy] = true
+	}
 	for _, b := range blockers {
-		if slices.ContainsFunc(printed, func(p problem.Problem) bool { return p.Remedy == b.Remedy }) {
+		if isPrinted[b.Remedy] {
 			b.Remedy = ""
 		}
+		for i := range b.Detail { // a blocker that names a member ends with that member's problem
+			if isPrinted[b.Detail[i:]] {
+				b.Detail = b.Detail[:i]
+				break
+			}
+		}
 		lines = append(lines, b.String())
+	}
+	return lines
+}
+
+// memberProblems holds the members that have each problem.
+type memberProblems struct{ text.Grouped[problem.Problem] }
+
+func (all *memberProblems) lines() (lines []string) {
+	for _, p := range all.Keys() {
+		lines = append(lines, strings.Join(all.Names(p), ", ")+": "+p.String())
 	}
 	return lines
 }
@@ -154,9 +177,9 @@ func (r *Report) blockers() (distinct []problem.Problem) {
 // PrintCheck prints the members, warnings and blockers of d.
 func (c runner) PrintCheck(d *DrainCheck) {
 	problems := c.printMembers(d.ControlPlanes)
-	c.printLines("problem: ", problem.Messages(problems))
+	c.printLines("problem: ", problems.lines())
 	c.printLines("warning: ", d.Warnings)
-	c.printLines("blocked: ", withoutRepeatedRemedies(d.blockers, problems))
+	c.printLines("blocked: ", withoutRepetitions(d.blockers, problems))
 	if d.Safe {
 		c.printf("%s can be drained now", strings.Join(d.Nodes, ", "))
 	}
@@ -180,17 +203,22 @@ func (c runner) printPlanes(planes []ControlPlane) {
 	var rows [][]string
 	for _, p := range planes {
 		healthy := fmt.Sprintf("%d/%d", p.HealthyMembers, p.Size)
-		rows = append(rows, []string{p.String(), string(p.State), healthy, strings.Join(p.PodDisruptionBudgets, ","),
+		pdb := yesNo(new(len(p.PodDisruptionBudgets) > 0))
+		if c.wide {
+			pdb = strings.Join(p.PodDisruptionBudgets, ",")
+		}
+		rows = append(rows, []string{p.String(), string(p.State), healthy, pdb,
 			yesNo(p.Guarded), yesNo(p.DisruptionAllowed), yesNo(&p.EtcdVerified)})
 	}
-	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tBUDGET\tGUARDED\tDISRUPTION ALLOWED\tETCD VERIFIED", rows)
+	c.printTable("CONTROL PLANE\tSTATE\tHEALTHY\tPDB\tGUARDED\tDRAINABLE\tETCD VERIFIED", rows)
 }
 
 // maxProblemCell keeps the table of members within the width of a terminal.
 const maxProblemCell = 50
 
 // printMembers returns the problems that are too long for the table.
-func (c runner) printMembers(planes []ControlPlane) (long []problem.Problem) {
+func (c runner) printMembers(planes []ControlPlane) *memberProblems {
+	long := &memberProblems{}
 	var rows [][]string
 	for _, p := range planes {
 		for _, m := range p.Members {
@@ -200,7 +228,7 @@ func (c runner) printMembers(planes []ControlPlane) (long []problem.Problem) {
 			}
 			cell := m.Problem
 			if len(cell) > maxProblemCell {
-				long = append(long, m.problem.Prefixed(p.Namespace+"/"+m.Name+": "))
+				long.Add(p.Namespace+"/"+m.Name, m.problem)
 				cell = "see below"
 			}
 			rows = append(rows, slices.Concat([]string{p.String(), m.Name, m.Node, string(m.Phase), age}, m.details, []string{cell}))
@@ -227,5 +255,5 @@ func (c runner) printNodes(nodes []Node) {
 		}
 		rows = append(rows, []string{n.Name, yesNo(&n.Ready), cordonedBy, members, yesNo(&n.SafeToDrain)})
 	}
-	c.printTable("NODE\tREADY\tCORDONED BY\tMEMBERS\tSAFE TO DRAIN", rows)
+	c.printTable("NODE\tREADY\tCORDONED BY\tMEMBERS\tDRAINABLE", rows)
 }

@@ -105,7 +105,8 @@ func (c runner) clusterStatus(ctx context.Context, scope Scope) (*Report, error)
 		}
 		r.Maintenances = append(r.Maintenances, Maintenance{m.Name, m.Status.Phase, m.Status.Progress, message})
 	}
-	r.Warnings = slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), selected.Warnings(nodes), describeLimitedConnections(selected.Groups))
+	r.Warnings = slices.Concat(c.describeMissingInstallation(ctx, cluster.Groups), selected.Warnings(nodes),
+		describeLimitedConnections(selected.Groups), describeOutdated(selected.Groups))
 	return r, nil
 }
 
@@ -134,7 +135,7 @@ func (c runner) namespaceStatus(ctx context.Context, scope Scope) (*Report, erro
 	}
 	groups = scope.filter(groups)
 	r := &Report{ControlPlanes: c.describePlanes(groups, nil), Warnings: []string{namespaceOnlyWarning}}
-	r.Warnings = append(r.Warnings, describeLimitedConnections(groups)...)
+	r.Warnings = slices.Concat(r.Warnings, describeLimitedConnections(groups), describeOutdated(groups))
 	for i := range r.ControlPlanes {
 		if p := &r.ControlPlanes[i]; *p.DisruptionAllowed {
 			p.DisruptionAllowed = nil // what is unknown may forbid it
@@ -163,8 +164,9 @@ func (c runner) describeUnfinishedChanges(ctx context.Context, scope Scope) (war
 	}
 	for _, p := range planes.Items {
 		all := []string{describeHold(&p), describeProvisioning(&p), describeDisks(&p), describeFailedPreflight(&p), describeReplacement(&p), describeFailover(&p)}
-		for _, warning := range all {
-			if warning != "" && scope.matches(p.Namespace, p.Name) {
+		for i, warning := range all {
+			isRepeated := slices.Contains(all[:i], warning) // two conditions can have the same message
+			if warning != "" && !isRepeated && scope.matches(p.Namespace, p.Name) {
 				warnings = append(warnings, p.Namespace+"/"+p.Name+": "+warning)
 			}
 		}
@@ -304,6 +306,7 @@ func (c runner) describePlanes(groups []*quorum.Group, guardReachable *bool) []C
 
 func (c runner) describeMember(m *quorum.Member) Member {
 	described := Member{Name: m.Name, Node: m.Node, Phase: m.Phase, Since: m.Since.UTC(), Problem: m.HealthProblem.String(), Cause: m.Cause(), problem: m.HealthProblem}
+	described.OutdatedKubeVirt = runsOutdatedKubeVirt(m)
 	if c.wide {
 		described.details = []string{string(m.Evidence.Data), yesNo(&m.Agent), strings.Join(addressesOf(m), ",")}
 	}

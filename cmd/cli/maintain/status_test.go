@@ -179,6 +179,30 @@ func TestLongReasonsArePrintedOnceBelowTheTables(t *testing.T) {
 	require.Equal(t, 1, strings.Count(out.String(), "kubectl taint"), out.String())
 }
 
+func TestSentenceThatMembersOrConditionsShareIsPrintedOnce(t *testing.T) {
+	const shared, disks = "the target cluster has not been watched for long enough", "no disk can grow"
+	o := fixture.ControlPlane("cp1")
+	o.Plane.Spec.Health.Target = &v1alpha1.Target{SecretName: "reader"}
+	o.Plane.Status.Conditions = []metav1.Condition{
+		{Type: v1alpha1.Provisioned, Reason: v1alpha1.ReasonProvisioned, Message: disks},
+		{Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonUpToDate, Message: disks},
+	}
+	for i := range o.VMs {
+		o.VMs[i].Annotations[markers.TargetHealth] = quorum.Verdict{
+			Version: quorum.VerdictVersion, VMIUID: o.VMIs[i].UID, Inconclusive: true, Problem: problem.New(problem.TargetNotWatchedYet, shared, "wait"),
+		}.Encode()
+	}
+	c, out := newRestartRunner(o)
+	create(t, c, fixture.Node(0), fixture.Node(1), fixture.Node(2))
+	r, err := c.Status(t.Context(), Scope{})
+	require.NoError(t, err)
+	c.PrintReport(r)
+	require.Contains(t, out.String(), "problem: cp1/prod-0, cp1/prod-1, cp1/prod-2: "+shared)
+	require.Equal(t, 1, strings.Count(out.String(), shared), out.String())
+	require.Equal(t, 1, strings.Count(out.String(), disks), out.String())
+	require.Contains(t, r.Nodes[0].Blockers[0], shared, "JSON stays complete")
+}
+
 func TestMissingLeaderLeaseDoesNotProveThatNoControllerRuns(t *testing.T) {
 	c, out := newRestartRunner(fixture.ControlPlane("cp1"))
 	r, err := c.Status(t.Context(), Scope{})
