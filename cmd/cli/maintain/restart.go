@@ -41,23 +41,27 @@ type RestartOptions struct {
 // the control plane's namespace.
 func (c runner) Restart(ctx context.Context, o RestartOptions) error {
 	r := &restart{runner: c, RestartOptions: o}
-	if err := apiretry.OnConflict(func() error { return r.request(ctx) }); err != nil {
+	if err := r.read(ctx); err != nil {
 		return err
 	}
-	c.printf("restart of %s requested", strings.Join(slices.Sorted(maps.Keys(r.requested)), ", "))
-	if r.plane.Spec.Paused {
-		c.printf("warning: spec.paused is set; nothing restarts until it is cleared")
+	if err := r.request(ctx); err != nil {
+		return err
 	}
-	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
-		c.printf("warning: " + noLeader + "the restart waits")
-	}
+	c.printLines("", r.describeRequest())
+	c.warnIfLeaderless(ctx)
 	if o.Timeout == 0 {
 		return nil
 	}
 	return r.wait(ctx)
 }
 
-// restart is one run of the command.
+func (c runner) warnIfLeaderless(ctx context.Context) {
+	if maintenance.Leaderless(ctx, c.Client, c.Now()) {
+		c.printf("warning: " + noLeader + "the restart waits")
+	}
+}
+
+// restart is the restart of one control plane.
 type restart struct {
 	runner
 	RestartOptions
@@ -66,29 +70,71 @@ type restart struct {
 	current, requested map[string]types.UID
 }
 
+// activeVMIs holds the UIDs of the VMIs that have not ended.
+type activeVMIs map[client.ObjectKey]types.UID
+
+// listActiveVMIs takes "" for all namespaces. It has no selector, because a member's VMI may lack the label.
+func (c runner) listActiveVMIs(ctx context.Context, namespace string) (activeVMIs, error) {
+	var vmis kubevirtv1.VirtualMachineInstanceList
+	if err := c.Client.List(ctx, &vmis, client.InNamespace(namespace)); err != nil {
+		return nil, err
+	}
+	active := activeVMIs{}
+	for i := range vmis.Items {
+		if vmi := &vmis.Items[i]; !vmi.IsFinal() {
+			active[client.ObjectKeyFromObject(vmi)] = vmi.UID
+		}
+	}
+	return active, nil
+}
+
 func (r *restart) read(ctx context.Context) error {
 	var plane v1alpha1.VirtualizedControlPlane
-	var vmis kubevirtv1.VirtualMachineInstanceList
 	if err := r.Client.Get(ctx, r.Plane, &plane); err != nil {
 		return fmt.Errorf("namespace %s: %w", r.Plane.Namespace, err)
 	}
-	if err := r.Client.List(ctx, &vmis, client.InNamespace(plane.Namespace)); err != nil {
+	vmis, err := r.listActiveVMIs(ctx, plane.Namespace)
+	if err != nil {
 		return err
 	}
-	r.plane, r.current = &plane, map[string]types.UID{}
-	for i := range vmis.Items {
-		if vmi := &vmis.Items[i]; !vmi.IsFinal() && quorum.Declared(&plane, vmi.Name) {
-			r.current[vmi.Name] = vmi.UID
-		}
-	}
+	r.observe(&plane, vmis)
 	return nil
 }
 
-// request adds the members' VMIs to the annotation, and keeps those of an unfinished earlier request.
-func (r *restart) request(ctx context.Context) (err error) {
-	if err := r.read(ctx); err != nil {
+func (r *restart) observe(plane *v1alpha1.VirtualizedControlPlane, vmis activeVMIs) {
+	r.plane = plane
+	r.current = map[string]types.UID{}
+	for i := range int(plane.Spec.Replicas) {
+		name := vmpolicy.NameOf(plane, i)
+		if uid, isActive := vmis[client.ObjectKey{Namespace: plane.Namespace, Name: name}]; isActive {
+			r.current[name] = uid
+		}
+	}
+}
+
+// request goes by what has been observed, and reads again only after a conflict.
+func (r *restart) request(ctx context.Context) error {
+	if err := r.annotate(ctx); !apierrors.IsConflict(err) {
 		return err
 	}
+	return apiretry.OnConflict(func() error {
+		if err := r.read(ctx); err != nil {
+			return err
+		}
+		return r.annotate(ctx)
+	})
+}
+
+func (r *restart) describeRequest() []string {
+	lines := []string{"restart of " + strings.Join(slices.Sorted(maps.Keys(r.requested)), ", ") + " requested"}
+	if r.plane.Spec.Paused {
+		lines = append(lines, "warning: spec.paused is set; nothing restarts until it is cleared")
+	}
+	return lines
+}
+
+// annotate adds the members' VMIs to the annotation, and keeps those of an unfinished earlier request.
+func (r *restart) annotate(ctx context.Context) (err error) {
 	if r.requested, err = r.selectMembers(); err != nil {
 		return err
 	}
