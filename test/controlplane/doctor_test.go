@@ -32,6 +32,7 @@ func (e *env) allOfDoctor() preflight.Report {
 	var output struct{ Results preflight.Report }
 	require.NoError(e, json.Unmarshal([]byte(p.Out.String()), &output), p.Log.String())
 	problems := output.Results.With(preflight.Failed, preflight.Warning, preflight.NotChecked)
+	problems = slices.DeleteFunc(problems, func(r preflight.Result) bool { return r.Check == "fencing" }) // only advice
 	require.Equal(e, min(len(problems), 1)*3, status)
 	// The lab's pods run no program, so they have no version but their image's tag.
 	return slices.DeleteFunc(problems, func(r preflight.Result) bool { return r.Check == "version" })

@@ -33,8 +33,8 @@ func TestLabGuidesInstallWithoutAWarningFromDoctor(t *testing.T) {
 	}
 }
 
-// installationProblems returns what doctor reports, except for the lab's KubeVirt, whose feature gates are off, and
-// the version, for which the lab's pods have only their image's made-up tag.
+// installationProblems returns what doctor reports, except for the lab's KubeVirt, whose feature gates are off, its lack of
+// fencing, and the version, for which the lab's pods have only their image's made-up tag.
 func installationProblems(t *testing.T) preflight.Report {
 	t.Helper()
 	var output struct{ Results preflight.Report }
@@ -43,6 +43,6 @@ func installationProblems(t *testing.T) preflight.Report {
 	require.NoError(t, json.Unmarshal([]byte(doctor.Out.String()), &output))
 	require.NotEmpty(t, output.Results)
 	return slices.DeleteFunc(output.Results, func(result preflight.Result) bool {
-		return result.Status == preflight.Passed || result.Check == "kubevirt" || result.Check == "version"
+		return result.Status == preflight.Passed || slices.Contains([]preflight.Check{"kubevirt", "fencing", "version"}, result.Check)
 	})
 }

@@ -88,11 +88,13 @@ func releaseImages(t *testing.T) string {
 	return kubectl(t, "-n", releaseNamespace, "get", "pods", "-o", `jsonpath={range .items[*]}{.spec.containers[0].image}{"\n"}{end}`)
 }
 
-// requireDoctorPasses allows only the warnings about the controller, which is not limited to namespaces, and the lab's emulation.
+// requireDoctorPasses allows only the warnings about the controller, which is not limited to namespaces, and the lab's emulation
+// and lack of fencing.
 func requireDoctorPasses(t *testing.T) {
 	t.Helper()
 	report := shell.Run(t, "kubevirt-redfish", "doctor")
-	require.Equal(t, []string{"Warning     controller-scope:", "Warning     kubevirt:"}, regexp.MustCompile(`(?m)^(Failed|Warning|NotChecked) +\S+`).FindAllString(report, -1), report)
+	require.Equal(t, []string{"Warning     controller-scope:", "Warning     kubevirt:", "Warning     fencing:"},
+		regexp.MustCompile(`(?m)^(Failed|Warning|NotChecked) +\S+`).FindAllString(report, -1), report)
 	require.Contains(t, report, "A dry-run eviction reached the guard")
 	require.Contains(t, report, "the built-in importer has its permissions")
 }

@@ -29,11 +29,12 @@ not work.
 It checks the pods and their versions, the configuration, the RBAC permissions,
 the TLS certificate and the webhook that guards evictions. It also checks what
 the installation depends on: KubeVirt, CDI (the Containerized Data Importer),
-storage, and ISO downloads over HTTPS. The command changes nothing, and needs
-the permissions in manifests/rbac/doctor.yaml.
+storage, ISO downloads over HTTPS, and a means to fence dead nodes. The command
+changes nothing, and needs the permissions in manifests/rbac/doctor.yaml.
 
 The exit code is 0 if no check has failed, 3 if one has, 1 if the checks could
-not run, and 2 if the command line is invalid.`
+not run, and 2 if the command line is invalid. The check of fencing is only
+advice, and does not count even with --strict.`
 
 // NewCommand returns the command doctor.
 func NewCommand(factory cmdutil.Factory) *cobra.Command {
@@ -87,7 +88,7 @@ func (f *doctorFlags) run(ctx context.Context, cmd *cobra.Command, c *cmdutil.Co
 	if checkErr != nil {
 		return checkErr
 	}
-	err = cmp.Or(f.output.Write(cmd.OutOrStdout(), checks, checks.WriteText), cmdutil.ReportFindings(checks, f.strict))
+	err = cmp.Or(f.output.Write(cmd.OutOrStdout(), checks, checks.WriteText), cmdutil.ReportFindings(decisive(checks), f.strict))
 	if err == nil && checks[0].Status == preflight.NotChecked { // most checks depend on the first, of the server's Deployment
 		return errors.New("no permission to read the installation")
 	}

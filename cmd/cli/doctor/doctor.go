@@ -82,6 +82,7 @@ func (in *installation) checks() []check {
 		{"guard", in.checkGuard, in.controllerErr},
 		{"connections", in.checkConnections, cmp.Or(in.controllerErr, in.planesErr)},
 		{"reset-protection", in.checkResetProtection, in.planesErr},
+		{fencingCheck, in.checkFencing, in.controllerErr},
 		{"ca-bundles", in.checkCABundles, in.configErr},
 		{"iso-verification", in.checkImageVerification, in.configErr},
 		{"unverified-https", in.checkUnverifiedImports, in.configErr},

@@ -128,7 +128,7 @@ func TestSoundInstallationsPass(t *testing.T) {
 	}
 	require.Equal(t, []preflight.Check{
 		"server", "controller", "version", "crds", "configuration", "chassis", "system-ids", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
-		"policies", "kubevirt", "cdi", "storage", "exposure", "bmc-url", "certificate", "guard", "unverified-https",
+		"policies", "kubevirt", "cdi", "storage", "exposure", "bmc-url", "certificate", "guard", "fencing", "unverified-https",
 	}, checksOf(newCluster().runAll(t)))
 }
 
@@ -408,7 +408,8 @@ func TestUnreachableGuardFails(t *testing.T) {
 var needs = map[string][]preflight.Check{
 	"Deployment": {
 		"server", "controller", "version", "crds", "configuration", "chassis", "system-ids", "mac-address", "server-rbac", "controller-rbac", "server-scope", "controller-scope",
-		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "ca-bundles", "iso-verification", "unverified-https",
+		"policies", "storage", "exposure", "bmc-url", "certificate", "guard", "connections", "fencing",
+		"ca-bundles", "iso-verification", "unverified-https",
 	},
 	"Secret":                  {"configuration", "chassis", "system-ids", "mac-address", "server-rbac", "server-scope", "storage", "exposure", "bmc-url", "certificate", "ca-bundles", "iso-verification", "unverified-https"},
 	"SubjectAccessReview":     {"server-rbac", "controller-rbac", "server-scope", "controller-scope"},

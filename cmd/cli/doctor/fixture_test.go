@@ -57,6 +57,7 @@ const (
 	planeCRDKey   = "CustomResourceDefinition /virtualizedcontrolplanes.kubevirt-redfish.io"
 	cdiCRDKey     = "CustomResourceDefinition /datavolumes.cdi.kubevirt.io"
 	vmBindingKey  = "ClusterRoleBinding /kubevirt-redfish-binding"
+	fencerKey     = "NodeHealthCheck /workers"
 	kubeVirtKey   = "KubeVirt kubevirt/kubevirt"
 
 	host        = "redfish.example.com"
@@ -84,6 +85,7 @@ var sound = objects{
 	"CDI /cdi":              "status: {observedVersion: v1.66.0}",
 	cdiCRDKey:               skipsVerificationFor("http"),
 	"StorageClass /fast":    `metadata: {annotations: {storageclass.kubernetes.io/is-default-class: "true"}}`,
+	fencerKey:               "status: {observedNodes: 3, phase: Enabled}",
 	"StorageProfile /fast":  "status: {claimPropertySets: [{accessModes: [ReadWriteOnce], volumeMode: Block}]}",
 }
 
@@ -167,6 +169,7 @@ var apiVersions = map[string]string{
 	clusterRole: "rbac.authorization.k8s.io/v1", "ClusterRoleBinding": "rbac.authorization.k8s.io/v1",
 	policyKind: "admissionregistration.k8s.io/v1", policyKind + "Binding": "admissionregistration.k8s.io/v1",
 	"RoleBinding": "rbac.authorization.k8s.io/v1", crdKind: "apiextensions.k8s.io/v1", "VirtualizedControlPlane": v1alpha1.GroupVersion.String(),
+	"NodeHealthCheck": "remediation.medik8s.io/v1alpha1", "MachineHealthCheck": "machine.openshift.io/v1beta1",
 }
 
 // cluster is a fake API server that answers SubjectAccessReviews from its roles and bindings.
