@@ -174,9 +174,9 @@ func TestStatusReportsAnUnreachableGuard(t *testing.T) {
 	e := newEnv(t)
 	e.createHealthyPlane("cp")
 	maintainer := e.asMaintainer()
-	require.Regexp(t, `3/3 +cp +yes`, maintainer.run(0, "status"))
+	require.Regexp(t, `3/3 +yes +yes`, maintainer.run(0, "status"))
 	require.Contains(t, maintainer.run(0, "check-drain", hosts[0]), "no dry-run eviction was requested")
 	e.lab.RouteWebhooks(e, harness.FreeAddress(t))
 	e.eventually("status warns", func() bool { return strings.Contains(maintainer.run(0, "status"), "does not reach the eviction guard") })
-	require.Regexp(t, `3/3 +cp +no`, maintainer.run(0, "status"))
+	require.Regexp(t, `3/3 +yes +no`, maintainer.run(0, "status"))
 }

@@ -85,7 +85,7 @@ func TestPendingMemberBlocksOtherDrains(t *testing.T) {
 	p.waitCondition(v1alpha1.Degraded, "True", "HostMaintenance")
 	p.waitCondition(v1alpha1.Available, "True", "QuorumHeld")
 	require.Equal(t, "true", e.vm("cp-0").Annotations[markers.AwaitsHost])
-	require.Contains(t, e.run(3, "check-drain", b), "member cp-0 of cp is pending: it needs "+a+", which is cordoned")
+	require.Regexp(t, "(?s)cp-0.*it needs "+a+", which is cordoned.*member cp-0 of cp is pending", e.run(3, "check-drain", b))
 
 	second := e.drain(b)
 	e.eventually("kubectl shows why the drain waits", func() bool {

@@ -17,7 +17,7 @@ func TestMaintenanceCanBeScriptedAndATenantCanWatchIt(t *testing.T) {
 	require.Regexp(t, `PREFLIGHT .* PROGRESSING +MESSAGE\n.* UpToDate`, e.kubectl("get", "vcp", "-o", "wide").succeeds())
 	e.kubectl("create", "rolebinding", "tenant", "--clusterrole=view", "--user=tenant").succeeds()
 	require.Contains(t, e.run(1, "status", "--as", "tenant"), "name yours with --namespace")
-	require.Regexp(t, `/cp +Healthy +3/3 +cp +unknown +unknown`, e.run(0, "status", "--as", "tenant", "-n", e.namespace))
+	require.Regexp(t, `/cp +Healthy +3/3 +yes +unknown +unknown`, e.run(0, "status", "--as", "tenant", "-n", e.namespace))
 	watch := harness.Product(t).Start(t, nil, "status", "vcp/cp", "--kubeconfig", e.kubeconfig, "--as", "tenant", "-n", e.namespace, "--watch")
 
 	host := p.host(0)
