@@ -17,6 +17,9 @@ rules:
   - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list]}
   - {apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create]}
   - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], verbs: [get]}
+  # Whether something fences dead nodes.
+  - {apiGroups: [remediation.medik8s.io], resources: [nodehealthchecks], verbs: [list]}
+  - {apiGroups: [machine.openshift.io], resources: [machinehealthchecks], verbs: [list]}
   # Tells the installation from other Deployments of its name.
   - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterrolebindings], resourceNames: [kubevirt-redfish-identity, kubevirt-redfish-binding], verbs: [get]}
   # Shows in which namespaces to look for permissions that are broader than needed.

@@ -91,7 +91,7 @@ func TestThreeHostsAreMaintainedWithNeverLessThanTwoMembers(t *testing.T) {
 		require.NoError(t, e.client.List(e.ctx(), &pods, client.MatchingFields{"spec.nodeName": host, "status.phase": "Running"}))
 		require.Len(t, pods.Items, 1, "virt-handler stays")
 		output := maintainer.run(0, "status")
-		require.Regexp(t, `/cp +QuorumHeld +2/3 +cp +yes +no`, output)
+		require.Regexp(t, `/cp +QuorumHeld +2/3 +yes +yes +no`, output)
 		require.Regexp(t, host+` +yes +maintenance-`, output)
 		require.Contains(t, maintainer.run(1, "release", spare), "the held node is "+host)
 		maintainer.run(0, "release", host)

@@ -78,6 +78,22 @@ spec:
               Control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }} has {{ $value }} failed
               member(s), which blocks the drains of its nodes.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmemberfailed
+        # A cluster that fences its nodes has moved the member by then, and most nodes that only reboot are back.
+        - alert: KubeVirtRedfishMemberLost
+          expr: |-
+            max by (namespace, control_plane_namespace, control_plane, member, host, cause) (
+              kubevirt_redfish_control_plane_member_lost == 1
+              and ignoring (member, host, cause) kubevirt_redfish_control_plane_guard_enabled == 1
+            )
+          for: 15m
+          labels: {severity: critical}
+          annotations:
+            summary: A member has lost its node, and cannot move without a person.
+            description: >-
+              Member {{ $labels.member }} of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}
+              {{ if $labels.host }}cannot run on node {{ $labels.host }}, and has not moved{{ else }}has no node{{ end }}
+              ({{ $labels.cause }}). `kubevirt-redfish status` prints the remedy.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishmemberlost
         - alert: KubeVirtRedfishControlPlaneDegraded
           expr: |-
             max by (namespace, control_plane_namespace, control_plane) (
@@ -122,6 +138,24 @@ spec:
               The controller would not notice a failed etcd in control plane
               {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}, so drains either wait or could end its quorum.
             runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishetcdnotverified
+        # A tenth is 36 days of kubeadm's year, and 3 days of OpenShift's month. OpenShift renews with a fifth left at the latest,
+        # but not while it is stopped. The hour lets the controller see that a cluster has done so after its start.
+        - alert: KubeVirtRedfishTargetCertificateExpiring
+          expr: |-
+            min by (namespace, control_plane_namespace, control_plane) (
+              kubevirt_redfish_control_plane_certificate_expiry_timestamp_seconds - time()
+              < kubevirt_redfish_control_plane_certificate_lifetime_seconds / 10
+              and kubevirt_redfish_control_plane_guard_enabled == 1
+              unless ignoring (state) kubevirt_redfish_control_plane_state{state="Stopped"} == 1
+            )
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: A target cluster's certificate expires soon.
+            description: >-
+              The certificate of an API server of control plane {{ $labels.control_plane_namespace }}/{{ $labels.control_plane }}
+              {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}.
+            runbook_url: https://github.com/kubevirt-redfish/kubevirt-redfish/blob/main/docs/troubleshooting.md#kubevirtredfishtargetcertificateexpiring
         # A restart or an installation ends by itself, so it counts only while a drain is waiting for it.
         - alert: KubeVirtRedfishDrainBlocked
           expr: |-
