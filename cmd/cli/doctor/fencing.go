@@ -62,7 +62,7 @@ func (in *installation) checkFencing(ctx context.Context) report {
 	if len(unread) > 0 {
 		return unread
 	}
-	return report{warning.Because("The cluster has no known means to fence a node, so a member on a dead node stays down until somebody frees it.").
+	return report{warning.Because("The cluster has no known means to fence a node, so a member on a dead node stays down until you free it.").
 		WithFix("unless something else powers a dead node off and gives it the out-of-service taint, set up a medik8s NodeHealthCheck")}
 }
 

@@ -32,7 +32,8 @@ func describeOutdated(groups []*quorum.Group) (warnings []string) {
 		}
 		remedy := "restart one VM at a time, while the others are healthy"
 		if g.Managed && !g.OutOfScope {
-			remedy = "to update, run: kubevirt-redfish rolling-restart " + g.Name + " -n " + g.Namespace + " --member " + strings.Join(names, ",")
+			remedy = "to update, run: kubevirt-redfish rolling-restart " + g.Name + " -n " + g.Namespace +
+				" --member " + strings.Join(names, ",")
 		}
 		warnings = append(warnings, g.String()+": an older KubeVirt still runs "+strings.Join(names, ", ")+"; "+remedy)
 	}

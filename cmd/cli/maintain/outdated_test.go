@@ -20,8 +20,9 @@ func TestStatusNamesTheMembersThatRunAnOlderKubeVirt(t *testing.T) {
 	tenant, err := c.namespaceStatus(t.Context(), Scope{Namespace: "cp1"})
 	require.NoError(t, err)
 	for _, r := range []*Report{administrator, tenant} {
-		members := r.ControlPlanes[0].Members
-		require.Equal(t, []bool{true, false, true}, []bool{members[0].OutdatedKubeVirt, members[1].OutdatedKubeVirt, members[2].OutdatedKubeVirt})
+		for i, want := range []bool{true, false, true} {
+			require.Equal(t, want, r.ControlPlanes[0].Members[i].OutdatedKubeVirt, i)
+		}
 		require.Regexp(t, `(?m): kubevirt-redfish rolling-restart prod -n cp1 --member prod-0,prod-2$`, strings.Join(r.Warnings, "\n"))
 	}
 }

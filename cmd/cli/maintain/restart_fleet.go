@@ -118,7 +118,8 @@ func (f *fleetRestart) wait(ctx context.Context, timeout time.Duration) error {
 	for _, r := range f.unfinished {
 		names = append(names, r.Plane.String())
 	}
-	return fmt.Errorf("%w; stopped waiting, but the restart continues for %s", stoppedWaiting(ctx, err), text.Join(names, ", ", maxNamedPlanes))
+	return fmt.Errorf("%w; stopped waiting, but the restart continues for %s",
+		stoppedWaiting(ctx, err), text.Join(names, ", ", maxNamedPlanes))
 }
 
 func (f *fleetRestart) step(ctx context.Context) (done bool, err error) {

@@ -189,7 +189,8 @@ func TestSentenceThatMembersOrConditionsShareIsPrintedOnce(t *testing.T) {
 	}
 	for i := range o.VMs {
 		o.VMs[i].Annotations[markers.TargetHealth] = quorum.Verdict{
-			Version: quorum.VerdictVersion, VMIUID: o.VMIs[i].UID, Inconclusive: true, Problem: problem.New(problem.TargetNotWatchedYet, shared, "wait"),
+			Version: quorum.VerdictVersion, VMIUID: o.VMIs[i].UID, Inconclusive: true,
+			Problem: problem.New(problem.TargetNotWatchedYet, shared, "wait"),
 		}.Encode()
 	}
 	c, out := newRestartRunner(o)
