@@ -19,6 +19,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/guard"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/permission"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/preflight"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/target"
@@ -84,11 +85,14 @@ func addControllers(ctx context.Context, mgr manager.Manager, o Options) error {
 		return err
 	}
 	recorder := mgr.GetEventRecorder(markers.Prefix + markers.Controller)
-	planes := &vcp.Reconciler{
-		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
-		ServerNamespace: o.Namespace, BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))), ServerRole: o.ServerRole,
-		Namespaces: o.Namespaces, BMCCertificateFile: o.BMCCertificateFile,
+	env := &managed.Env{
+		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), ServerNamespace: o.Namespace, Namespaces: o.Namespaces,
+		Recorder: recorder, Logger: o.Logger, Now: time.Now,
 	}
+	planes := vcp.New(env, vcp.Options{
+		Core: core.RESTClient(), BMCURL: cmp.Or(o.BMCURL, string(bmc.DefaultService(o.Namespace))),
+		ServerRole: o.ServerRole, BMCCertificateFile: o.BMCCertificateFile,
+	})
 	drains := &maintenance.Reconciler{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Core: core.RESTClient(), Recorder: recorder, Logger: o.Logger, Now: time.Now,
 		Namespace: o.Namespace,

@@ -1,6 +1,7 @@
 package vmpolicy
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -58,4 +59,10 @@ func Unadopted(plane *v1alpha1.VirtualizedControlPlane, vms []kubevirtv1.Virtual
 	}
 	slices.Sort(names)
 	return names
+}
+
+// IdentityNamespace returns the namespace from which the members' UUIDs and MAC addresses derive. After a restore into another
+// namespace, that is still the first one.
+func IdentityNamespace(plane *v1alpha1.VirtualizedControlPlane) string {
+	return cmp.Or(plane.Annotations[markers.IdentityNamespace], plane.Namespace)
 }

@@ -136,7 +136,7 @@ func (b builder) probe() *kubevirtv1.Probe {
 
 // identity seeds the UUID and MAC addresses. Changing it would re-identify every existing member.
 func (b builder) identity() string {
-	return markers.Prefix + cmp.Or(b.plane.Annotations[markers.IdentityNamespace], b.plane.Namespace) + "/" + b.name
+	return markers.Prefix + IdentityNamespace(b.plane) + "/" + b.name
 }
 
 func (b builder) setFirmware(domain *kubevirtv1.DomainSpec) {

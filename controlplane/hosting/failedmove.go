@@ -7,6 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -26,4 +28,16 @@ func FailedMoveOf(vm *kubevirtv1.VirtualMachine, pod *corev1.Pod) string {
 		return ""
 	}
 	return message
+}
+
+// FailedMove is [FailedMoveOf] for as long as the member needs to be moved.
+func FailedMove(g *quorum.Group, nodes quorum.Nodes, m *quorum.Member) string {
+	if m.VM == nil || m.Pod == nil {
+		return ""
+	}
+	mustLeave := m.MayVote() && nodes.Draining(m.Node) && (hostnode.IsLatecomer(m.Pod) || hostnode.MustEvacuate(nodes[m.Node], m.Pod))
+	if !mustLeave && !nodes.Awaited(g, m) {
+		return ""
+	}
+	return FailedMoveOf(m.VM, m.Pod)
 }

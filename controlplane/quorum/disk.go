@@ -13,6 +13,9 @@ const finishReplacement = "run `kubevirt-redfish replace` again to finish its re
 // claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
 var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)
 
+// AwaitsConfirmedVM reports whether the member has no VM, and may not get one without a confirmation.
+func (m *Member) AwaitsConfirmedVM() bool { return m.VM == nil && m.Evidence.Token != "" }
+
 // checkDisks keeps a member that runs without its data, or with old data, from counting towards quorum. Its guest agent cannot tell.
 func (o *Objects) checkDisks(m *Member) {
 	for i := range m.Evidence.Disks {

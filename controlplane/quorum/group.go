@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
@@ -30,8 +29,6 @@ type Group struct {
 	Unverified string
 	// ConnectionProblem holds drains and rollouts back until the target cluster shows whether etcd can spare a member.
 	ConnectionProblem problem.Problem
-	// Failover is the stored FailoverReady condition, or nil.
-	Failover *metav1.Condition
 	// OtherNodes is zero unless a target cluster is connected, and its last check is current.
 	OtherNodes OtherNodes
 	// PDBs names the PDBs that select its members.

@@ -30,3 +30,9 @@ func (m *Member) Hangs() bool {
 
 // isCertainlyDown needs both the hosting and the target cluster to say so.
 func (m *Member) isCertainlyDown() bool { return m.Hangs() && m.targetCheck == targetReportsDown }
+
+// IsChosenForRestart reports whether the status names the member's VMI for health.restartAfter. It must before the eviction, so
+// that no later leader can restart the member a second time.
+func (m *Member) IsChosenForRestart() bool {
+	return m.VMIUID != "" && m.Evidence.Previous.RestartedInstance == m.VMIUID
+}

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
@@ -120,10 +119,7 @@ func (o *Objects) healthConfig(g *Group) v1alpha1.Health {
 		g.Managed = true
 		g.Guarded = true
 		g.hasImage = member.HasImage(o.Plane)
-		progressing := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Progressing)
-		idle := []string{v1alpha1.ReasonUpToDate, v1alpha1.ReasonDisksDiffer, v1alpha1.ReasonExpandingDisks}
-		g.isRolloutBusy = progressing != nil && !slices.Contains(idle, progressing.Reason)
-		g.Failover = meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.FailoverReady)
+		g.isRolloutBusy = o.Plane.Status.LastRollout().State != v1alpha1.RolloutIdle
 		g.AllowDowntime = o.Plane.Spec.AllowDowntime && o.Plane.Spec.Replicas == 1
 		return o.Plane.Spec.Health
 	}

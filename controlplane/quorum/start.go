@@ -3,8 +3,6 @@ package quorum
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
@@ -26,8 +24,7 @@ func (o *Objects) startTime(g *Group) time.Time {
 	if stored := o.Plane.Status.StartingSince; stored != nil {
 		return stored.Time
 	}
-	available := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Available)
-	if available == nil || available.Reason != v1alpha1.ReasonStopped {
+	if State(o.Plane.Status.LastQuorum()) != Stopped {
 		return time.Time{}
 	}
 	// The start may be long past, if the controller has been down.

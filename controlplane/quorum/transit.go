@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
@@ -103,11 +102,8 @@ func (o *Objects) importProblem(m *Member) problem.Problem {
 	if !hasUnpopulatedDisk && !isProvisioning {
 		return problem.None
 	}
-	if o.Plane != nil {
-		provisioned := meta.FindStatusCondition(o.Plane.Status.Conditions, v1alpha1.Provisioned)
-		if provisioned != nil && provisioned.Reason == v1alpha1.ReasonImportFailed {
-			return problem.New(problem.DiskImportFailed, "its disks are not ready, and an import has failed", "see the Provisioned condition")
-		}
+	if o.Plane != nil && o.Plane.Status.LastRollout().ImportFailed {
+		return problem.New(problem.DiskImportFailed, "its disks are not ready, and an import has failed", "see the Provisioned condition")
 	}
 	return problem.New(problem.DiskImporting, "CDI is populating its disks", "")
 }

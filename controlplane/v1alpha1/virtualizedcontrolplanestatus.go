@@ -21,6 +21,10 @@ type VirtualizedControlPlaneStatus struct {
 	Message string `json:"message,omitempty"`
 	// BlockedSince is when health.startTimeout started for a change that cannot go on. After that time, Stalled is true.
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`
+	// Quorum is what was last known about etcd's quorum, as the reason of Available says it.
+	Quorum string `json:"quorum,omitempty"`
+	// Rollout is what the controller remembers between two steps of a change. Programs should read the conditions instead.
+	Rollout *RolloutStatus `json:"rollout,omitempty"`
 	// StartingSince is when the stopped control plane was powered on. It is set while Available has the reason Starting.
 	StartingSince *metav1.Time `json:"startingSince,omitempty"`
 	// BMCCertificate is the server's current TLS certificate in PEM, with which clients can verify the members' BMCs. It is
@@ -190,3 +194,7 @@ const (
 	// MemberLeaving is beyond spec.replicas and has left etcd.
 	MemberLeaving MemberPhase = "Leaving"
 )
+
+// Reason returns the reason of the Event for a member that enters the phase. For the phases of a degraded member, it is also
+// one of the Degraded condition's, such as [ReasonMemberOff].
+func (p MemberPhase) Reason() string { return "Member" + string(p) }

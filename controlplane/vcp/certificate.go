@@ -11,14 +11,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/wait"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/bmc"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/inputfile"
 )
@@ -40,19 +38,19 @@ type serverCertificate struct {
 	isBroken bool
 }
 
-// watchCertificate sends a change to all, which must enqueue every control plane.
-func (r *Reconciler) watchCertificate(mgr manager.Manager, b *builder.Builder, all handler.EventHandler) error {
-	if r.BMCCertificateFile == "" {
+// watchCertificate enqueues every control plane when it changes.
+func (r *Reconciler) watchCertificate(mgr manager.Manager, b *builder.Builder) error {
+	if r.options.BMCCertificateFile == "" {
 		return nil
 	}
 	c := &r.certificate
-	c.path, c.logger, c.changed = r.BMCCertificateFile, r.Logger, make(chan event.GenericEvent)
+	c.path, c.logger, c.changed = r.options.BMCCertificateFile, r.Logger, make(chan event.GenericEvent)
 	// Sources start before the first reconcile, so a new leader does not remove the certificate from each status.
-	b.WatchesRawSource(source.Func(func(context.Context, workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	b.WatchesRawSource(source.Func(func(context.Context, managed.Queue) error {
 		c.reload()
 		return nil
 	}))
-	b.WatchesRawSource(source.Channel(c.changed, all))
+	b.WatchesRawSource(source.Channel(c.changed, r.EnqueueAll()))
 	return mgr.Add(c)
 }
 

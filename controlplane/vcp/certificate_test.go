@@ -11,16 +11,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/pki"
 )
 
 func TestTheStatusHasTheServersCurrentCertificateAndNeverAKey(t *testing.T) {
 	first, key := pki.SelfSigned(t, &x509.Certificate{})
 	second, _ := pki.SelfSigned(t, &x509.Certificate{})
-	s := newVMCluster(t, func(*quorum.Objects) {}).scope()
+	s := newTestEnv(t)
 	var log strings.Builder
-	c := &s.certificate
+	c := &s.reconciler.certificate
 	c.path, c.logger = filepath.Join(t.TempDir(), "tls.crt"), slog.New(slog.NewTextHandler(&log, nil))
 	require.False(t, c.reload(), "the server has yet to generate it")
 
@@ -38,11 +37,13 @@ func TestTheStatusHasTheServersCurrentCertificateAndNeverAKey(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(c.path, step.file, 0o600))
 		require.Equal(t, step.hasChanged, c.reload(), step.name)
-		require.Equal(t, string(step.want), s.buildStatus().BMCCertificate, step.name)
+		s.settle()
+		require.Equal(t, string(step.want), s.plane().Status.BMCCertificate, step.name)
 	}
 
 	require.NoError(t, os.Remove(c.path))
 	require.True(t, c.reload())
-	require.Empty(t, s.buildStatus().BMCCertificate)
+	s.settle()
+	require.Empty(t, s.plane().Status.BMCCertificate)
 	require.Equal(t, 1, strings.Count(log.String(), "\n"), log.String())
 }

@@ -1,9 +1,7 @@
 package vcp
 
 import (
-	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"maps"
 	"net/netip"
@@ -11,9 +9,9 @@ import (
 	"strings"
 
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -22,7 +20,7 @@ import (
 
 // identityHold returns the step that waits while the spec changes the identity or disks of a member that may hold
 // data, or the zero step.
-func (s *scope) identityHold(members []candidate) step {
+func (s planner) identityHold(members []candidate) step {
 	affected := map[string][]string{}
 	for _, c := range members {
 		if c.oldTemplate && c.Evidence.Data != v1alpha1.DataBlank {
@@ -38,15 +36,15 @@ func (s *scope) identityHold(members []candidate) step {
 	for _, change := range slices.Sorted(maps.Keys(affected)) {
 		details = append(details, strings.Join(affected[change], ", ")+": "+change)
 	}
-	return s.hold(v1alpha1.ReasonConfirmationRequired, "the spec changes the identity or disks of members that may contain data; correct the spec", s.specToken(), details)
+	return s.hold(confirmingSpec, "the spec changes the identity or disks of members that may contain data; correct the spec", s.specToken(), details)
 }
 
 // diskHold returns the step that waits while a member that may contain data would get a new VM, or has other disks than it
 // ran on. Otherwise it returns the zero step.
-func (s *scope) diskHold() step {
+func (s planner) diskHold() step {
 	var tokens, details []string
 	problem := "members were restored without the others; check that their etcd is healthy, and wait for health.target to show that"
-	for _, m := range s.group.Members {
+	for _, m := range s.Group.Members {
 		// A surplus member gets no new VM or disk, but it counts towards quorum until it has left.
 		if m.Evidence.Token == "" || s.desired[m.Name] == nil && m.Evidence.RestoredDisk() == nil {
 			continue
@@ -62,35 +60,16 @@ func (s *scope) diskHold() step {
 	if len(tokens) == 0 {
 		return step{}
 	}
-	return s.hold(v1alpha1.ReasonConfirmationRequired, problem, strings.Join(tokens, member.TokenSeparator), details)
-}
-
-// isHeld reports whether a member's VM may not be created without a confirmation.
-func isHeld(m *quorum.Member) bool { return m.VM == nil && m.Evidence.Token != "" }
-
-// reclaimHeldVMs looks for VMs that only seem absent because they lost their label. Taking them back needs no consent.
-func (s *scope) reclaimHeldVMs(ctx context.Context) (err error) {
-	for _, m := range s.group.Members {
-		if !isHeld(m) || s.desired[m.Name] == nil || s.Plane.Spec.Paused {
-			continue
-		}
-		var vm kubevirtv1.VirtualMachine
-		failure := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: m.Name}, &vm)
-		if failure == nil {
-			failure = s.reclaimVM(ctx, &vm)
-		}
-		err = errors.Join(err, client.IgnoreNotFound(failure))
-	}
-	return err
+	return s.hold(confirmingDisks, problem, strings.Join(tokens, member.TokenSeparator), details)
 }
 
 // addressHold returns the step that waits while a member has lost its addresses, or the zero step. Its token extends
 // the spec's, because it replaces that one in the annotation.
-func (s *scope) addressHold() step {
+func (s planner) addressHold() step {
 	var details, instances []string
-	for _, m := range s.group.Members {
+	for _, m := range s.Group.Members {
 		if s.hasLostAddresses(m) {
-			had, has := strings.Join(s.previousStatus(m.Name).KnownAddresses, ", "), "none"
+			had, has := strings.Join(s.PreviousStatus(m.Name).KnownAddresses, ", "), "none"
 			if addresses := stableAddresses(m); len(addresses) > 0 {
 				has = strings.Join(addresses, ", ")
 			}
@@ -104,23 +83,23 @@ func (s *scope) addressHold() step {
 	if s.Plane.Annotations[markers.Confirm] == token {
 		return step{}
 	}
-	return s.hold(v1alpha1.ReasonAddressesLost, "a member has lost its addresses, so its etcd may be unreachable; correct the spec", token, details)
+	return s.hold(addressesLost, "a member has lost its addresses, so its etcd may be unreachable; correct the spec", token, details)
 }
 
 // hasLostAddresses reports whether a healthy member has none of its known addresses. One is enough, since VIPs move.
-func (s *scope) hasLostAddresses(m *quorum.Member) bool {
-	known := s.previousStatus(m.Name).KnownAddresses
+func (s planner) hasLostAddresses(m *quorum.Member) bool {
+	known := s.PreviousStatus(m.Name).KnownAddresses
 	return m.Healthy() && len(known) > 0 && !slices.ContainsFunc(stableAddresses(m), func(a string) bool { return slices.Contains(known, a) })
 }
 
 // knownAddresses follows a healthy member's addresses, except for an unconfirmed loss during a rollout.
-func (s *scope) knownAddresses(m *quorum.Member, next step) []string {
-	busy := next.reason != "" || s.invalid != nil
+func (s planner) knownAddresses(m *quorum.Member, p plan) []string {
+	isBusy := p.next != step{} || s.invalid != nil
 	switch {
 	case !m.Installed:
 		return nil
-	case !m.Healthy(), busy && s.hasLostAddresses(m) && s.addressHold() != step{}:
-		return s.previousStatus(m.Name).KnownAddresses
+	case !m.Healthy(), isBusy && s.hasLostAddresses(m) && p.addressHold != step{}:
+		return s.PreviousStatus(m.Name).KnownAddresses
 	default:
 		return stableAddresses(m)
 	}
@@ -133,7 +112,7 @@ func stableAddresses(m *quorum.Member) (all []string) {
 		if !slices.ContainsFunc(m.VMI.Spec.Networks, func(n kubevirtv1.Network) bool { return n.Name == nic.Name && n.Multus != nil && !n.Multus.Default }) {
 			continue
 		}
-		for _, text := range nic.IPs[:min(len(nic.IPs), maxAddresses)] {
+		for _, text := range nic.IPs[:min(len(nic.IPs), protection.MaxAddresses)] {
 			if ip, err := netip.ParseAddr(text); err == nil && ip.IsGlobalUnicast() {
 				all = append(all, ip.WithZone("").String())
 			}
@@ -145,16 +124,16 @@ func stableAddresses(m *quorum.Member) (all []string) {
 
 // hold takes a problem that ends with its remedy. It puts the command before the details, because Events are
 // truncated. Unpausing changes the token, so a paused control plane shows none.
-func (s *scope) hold(reason, problem, token string, details []string) step {
+func (s planner) hold(at stage, problem, token string, details []string) step {
 	if !s.Plane.Spec.Paused {
 		problem += fmt.Sprintf(", or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
 	}
-	return step{reason: reason, message: strings.Join(append([]string{problem}, details...), "\n")}
+	return step{stage: at, message: strings.Join(append([]string{problem}, details...), "\n")}
 }
 
 // specToken identifies the desired templates. It includes the generation, so that a confirmation left in the annotation
 // does not apply when the spec returns to the same templates later.
-func (s *scope) specToken() string {
+func (s planner) specToken() string {
 	parts := []string{string(s.Plane.UID), fmt.Sprint(s.Plane.Generation)}
 	for _, name := range slices.Sorted(maps.Keys(s.desired)) {
 		parts = append(parts, vmpolicy.Revision(s.desired[name]))

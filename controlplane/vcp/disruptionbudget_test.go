@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -51,7 +52,10 @@ func TestOnlyAPDBThatKeepsTooFewIsARolloutStep(t *testing.T) {
 	o.VMIs[0].Status.Conditions = nil
 	g := quorum.Observe(o, fixture.Started.Add(time.Hour))
 	require.Equal(t, 3, g.MinAvailable())
-	for current, reason := range map[budget]string{{}: "Budgeting", {1, false}: "Budgeting", {2, true}: "Budgeting", {2, false}: "", {3, false}: ""} {
+	for current, reason := range map[protection.Budget]string{
+		{}: "Budgeting", {MinAvailable: 1}: "Budgeting", {MinAvailable: 2, EvictUnready: true}: "Budgeting",
+		{MinAvailable: 2}: "", {MinAvailable: 3}: "",
+	} {
 		require.Equal(t, reason, (&rollout{group: g, budget: current}).next().reason, current)
 	}
 }

@@ -9,18 +9,16 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
@@ -37,14 +35,18 @@ const (
 	maxFailoverAge = 5 * time.Minute
 )
 
-// failoverConditions holds the FailoverReady condition of each control plane. The map is replaced, never changed.
-type failoverConditions struct {
-	atomic.Pointer[map[client.ObjectKey]metav1.Condition]
+// failoverRounds works out the FailoverReady condition of all control planes at once.
+type failoverRounds struct {
+	*managed.Env
+	// reports is replaced, never changed.
+	reports atomic.Pointer[map[client.ObjectKey]report]
+	// changed is fired for a control plane that has another report.
+	changed managed.Trigger
 }
 
-// watchFailover runs the rounds on the leader.
-func (r *Reconciler) watchFailover(mgr manager.Manager, b *builder.Builder) error {
-	changed, results := make(chan struct{}, 1), make(chan event.TypedGenericEvent[client.ObjectKey])
+// addTo runs the rounds on the leader, and has b reconcile their results.
+func (r *failoverRounds) addTo(mgr manager.Manager, b *builder.Builder) error {
+	changed := make(chan struct{}, 1)
 	startRound := handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 		if pod, isPod := o.(*corev1.Pod); !isPod || hosting.KeyOf(pod).Name != "" {
 			select {
@@ -57,32 +59,42 @@ func (r *Reconciler) watchFailover(mgr manager.Manager, b *builder.Builder) erro
 	b.Watches(&v1alpha1.VirtualizedControlPlane{}, startRound, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&corev1.Pod{}, startRound).
 		Watches(&corev1.Node{}, startRound, builder.WithPredicates(hosting.NoHeartbeats)).
-		WatchesRawSource(source.Channel(results, handler.TypedEnqueueRequestsFromMapFunc(func(_ context.Context, key client.ObjectKey) []reconcile.Request {
-			return []reconcile.Request{{NamespacedName: key}}
-		})))
+		WatchesRawSource(&r.changed)
 	return mgr.Add(manager.RunnableFunc(func(ctx context.Context) error {
-		r.runFailoverRounds(ctx, changed, func(key client.ObjectKey) {
-			select {
-			case results <- event.TypedGenericEvent[client.ObjectKey]{Object: key}:
-			case <-ctx.Done():
-			}
-		})
+		r.run(ctx, changed)
 		return nil
 	}))
 }
 
-func (r *Reconciler) runFailoverRounds(ctx context.Context, changed <-chan struct{}, enqueue func(client.ObjectKey)) {
+// reportOf returns the zero value until a round has seen the control plane, so that a new leader keeps the stored condition.
+func (r *failoverRounds) reportOf(key client.ObjectKey) report {
+	if reports := r.reports.Load(); reports != nil {
+		return (*reports)[key]
+	}
+	return report{}
+}
+
+func (r *failoverRounds) publish(reports map[client.ObjectKey]report) {
+	previous := r.reports.Swap(&reports)
+	for key, current := range reports {
+		if previous == nil || (*previous)[key] != current {
+			r.changed.Fire(key)
+		}
+	}
+}
+
+func (r *failoverRounds) run(ctx context.Context, changed <-chan struct{}) {
 	lastSuccess := time.Now()
 	for {
 		started := time.Now()
-		conditions, err := r.checkFailover(ctx)
+		reports, err := r.check(ctx)
 		if err == nil {
 			lastSuccess = started
 		} else if ctx.Err() == nil {
 			r.Logger.Warn("failed to check the room for a failover", "err", err)
 		}
 		if err == nil || time.Since(lastSuccess) >= maxFailoverAge-failoverPeriod {
-			r.failover.publish(conditions, enqueue)
+			r.publish(reports)
 		}
 		period := time.After(failoverPeriod)
 		select {
@@ -99,47 +111,37 @@ func (r *Reconciler) runFailoverRounds(ctx context.Context, changed <-chan struc
 	}
 }
 
-// publish enqueues the control planes whose condition has changed.
-func (f *failoverConditions) publish(conditions map[client.ObjectKey]metav1.Condition, enqueue func(client.ObjectKey)) {
-	previous := f.Swap(&conditions)
-	for key, c := range conditions {
-		if previous == nil || (*previous)[key] != c {
-			enqueue(key)
-		}
-	}
-}
-
-// checkFailover is one round. It lists the Nodes and the pods once, and nothing if there is no control plane. If that
+// check is one round. It lists the Nodes and the pods once, and nothing if there is no control plane. If that
 // fails, it returns conditions that say so, and the error.
-func (r *Reconciler) checkFailover(ctx context.Context) (map[client.ObjectKey]metav1.Condition, error) {
+func (r *failoverRounds) check(ctx context.Context) (map[client.ObjectKey]report, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	groups, hosts, err := hosting.Groups(ctx, r.Client, r.Now())
-	managed := slices.DeleteFunc(slices.Clone(groups), func(g *quorum.Group) bool { return !g.Managed || !r.Namespaces.Contains(g.Namespace) })
-	if len(managed) == 0 {
+	inScope := slices.DeleteFunc(slices.Clone(groups), func(g *quorum.Group) bool { return !g.Managed || !r.Namespaces.Contains(g.Namespace) })
+	if len(inScope) == 0 {
 		return nil, err
 	}
-	conditions := make(map[client.ObjectKey]metav1.Condition, len(managed))
+	reports := make(map[client.ObjectKey]report, len(inScope))
 	cluster, err := hosting.ReadCapacity(ctx, r.Live, r.Client)
 	if err != nil {
-		for _, g := range managed {
-			conditions[g.Key()] = failoverUnknown(v1alpha1.ReasonFailoverNotChecked, "the controller cannot list the nodes and pods; see its log")
+		for _, g := range inScope {
+			reports[g.Key()] = isUnknown(v1alpha1.ReasonFailoverNotChecked, "the controller cannot list the nodes and pods; see its log")
 		}
-		return conditions, err
+		return reports, err
 	}
 	shortages, claims := map[capacity.Member]capacity.Shortage{}, hosting.NextClaims(groups)
 	for name := range hosts {
 		maps.Copy(shortages, cluster.Failover([]string{name}, claims))
 	}
-	for _, g := range managed {
-		conditions[g.Key()] = failoverCondition(g, shortages, hosts)
+	for _, g := range inScope {
+		reports[g.Key()] = failoverReport(g, shortages, hosts)
 	}
-	return conditions, nil
+	return reports, nil
 }
 
-// failoverCondition has the reason that most needs attention. Its message names neither nodes nor amounts, so that it does
+// failoverReport has the reason that most needs attention. Its message names neither nodes nor amounts, so that it does
 // not change with every pod.
-func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.Shortage, hosts quorum.Nodes) metav1.Condition {
+func failoverReport(g *quorum.Group, shortages map[capacity.Member]capacity.Shortage, hosts quorum.Nodes) report {
 	var running []string
 	var stranded text.Groups
 	isStranded := false
@@ -159,12 +161,13 @@ func failoverCondition(g *quorum.Group, shortages map[capacity.Member]capacity.S
 		}
 	}
 	if len(running) == 0 {
-		return failoverUnknown(v1alpha1.ReasonNoMemberRunning, "no member is on a node")
+		return isUnknown(v1alpha1.ReasonNoMemberRunning, "no member is on a node")
 	}
 	if !isStranded {
-		return condTrue(v1alpha1.FailoverReady, v1alpha1.ReasonRoomAvailable, "each of these members could start on another node: "+strings.Join(running, ", "))
+		return isTrue(v1alpha1.ReasonRoomAvailable, "each of these members could start on another node: "+strings.Join(running, ", "))
 	}
-	return condFalse(v1alpha1.FailoverReady, failoverReason(worst), strings.Join(stranded.Lines(), "; "))
+	reason := failoverReason(worst)
+	return isFalse(reason, strings.Join(stranded.Lines(), "; ")).warningIf(reason == v1alpha1.ReasonRoomUsedUp)
 }
 
 func failoverReason(worst capacity.Cause) string {
@@ -178,18 +181,4 @@ func failoverReason(worst capacity.Cause) string {
 	default:
 		return v1alpha1.ReasonRoomUsedUp
 	}
-}
-
-func failoverUnknown(reason, message string) metav1.Condition {
-	return metav1.Condition{Type: v1alpha1.FailoverReady, Status: metav1.ConditionUnknown, Reason: reason, Message: message}
-}
-
-// failoverReady returns nothing until a round has seen the control plane, so that a new leader keeps the stored condition.
-func (s *scope) failoverReady() []metav1.Condition {
-	if conditions := s.failover.Load(); conditions != nil {
-		if c, isChecked := (*conditions)[s.group.Key()]; isChecked {
-			return []metav1.Condition{c}
-		}
-	}
-	return nil
 }

@@ -128,17 +128,16 @@ func (f *fleet) serveLists(t testing.TB) *listServer {
 // round returns the CPU time of a round without its reconciles, and the number of status writes that it has caused.
 func (f *fleet) round(t testing.TB) (cpu time.Duration, writes int) {
 	before := processCPU(t)
-	conditions, err := f.checkFailover(t.Context())
+	conditions, err := f.failover.check(t.Context())
 	require.NoError(t, err)
 	cpu = processCPU(t) - before
-	f.failover.publish(conditions, func(client.ObjectKey) {})
+	f.failover.publish(conditions)
 	writes, _ = f.resync(t)
 	return cpu, writes
 }
 
 func TestFailoverRoundListsOnceAndWritesOnlyChanges(t *testing.T) {
-	f := newFleet(t, 4)
-	f.resync(t)
+	f := newFleet(t, 4, inOwnNamespaces)
 	server := f.serveLists(t)
 	server.setNodes(t, "128Gi")
 	for _, want := range []int{4, 0} {
@@ -162,8 +161,7 @@ func controllerMemoryLimit(t testing.TB) int64 {
 // longest where the other nodes have just about enough room for them.
 func BenchmarkFailoverOf1000ControlPlanes(b *testing.B) {
 	const maxCPU = 2 * time.Second
-	f := newFleet(b, 1000)
-	f.resync(b)
+	f := newFleet(b, 1000, inOwnNamespaces)
 	server := f.serveLists(b)
 	var slowest time.Duration
 	reasons := map[string]int{}
@@ -173,8 +171,8 @@ func BenchmarkFailoverOf1000ControlPlanes(b *testing.B) {
 		second, writes := f.round(b)
 		require.Zero(b, writes)
 		slowest = max(slowest, first, second)
-		for _, c := range *f.failover.Load() {
-			reasons[c.Reason]++
+		for _, c := range *f.failover.reports.Load() {
+			reasons[c.reason]++
 		}
 	}
 	var usage syscall.Rusage

@@ -10,8 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -27,9 +29,9 @@ func asScheduled(o *quorum.Objects) {
 
 func (s *testEnv) requireFailover(status metav1.ConditionStatus, reason string) string {
 	s.Helper()
-	conditions, err := s.reconciler.checkFailover(s.Context())
+	conditions, err := s.reconciler.failover.check(s.Context())
 	require.NoError(s, err)
-	s.reconciler.failover.publish(conditions, func(client.ObjectKey) {})
+	s.reconciler.failover.publish(conditions)
 	s.settle()
 	return s.requireCondition(v1alpha1.FailoverReady, status, reason)
 }
@@ -55,7 +57,7 @@ func TestFailoverReadySaysWhyAMemberWouldStayDown(t *testing.T) {
 	s.requireFailover("False", v1alpha1.ReasonNodeCordoned)
 
 	t.Log("a new leader keeps the condition until its first round")
-	s.reconciler.failover.Store(nil)
+	s.reconciler.failover.reports.Store(nil)
 	s.settle()
 	s.requireCondition(v1alpha1.FailoverReady, "False", v1alpha1.ReasonNodeCordoned)
 }
@@ -108,14 +110,22 @@ func TestFailoverFollowsTheClusterWithinFiveMinutesOrSaysThatItCannot(t *testing
 				return c.List(ctx, list, options...)
 			},
 		})
-		reasons := make(chan string, 10)
-		go s.reconciler.runFailoverRounds(t.Context(), nil, func(key client.ObjectKey) { reasons <- (*s.reconciler.failover.Load())[key].Reason })
-		require.Equal(t, v1alpha1.ReasonNoSpareNode, <-reasons)
+		rounds := s.reconciler.failover
+		queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
+		defer queue.ShutDown()
+		require.NoError(t, rounds.changed.Start(t.Context(), queue))
+		nextReason := func() string {
+			request, _ := queue.Get()
+			queue.Done(request)
+			return rounds.reportOf(request.NamespacedName).reason
+		}
+		go rounds.run(t.Context(), nil)
+		require.Equal(t, v1alpha1.ReasonNoSpareNode, nextReason())
 
 		require.NoError(t, s.client.Create(t.Context(), fixture.Node(3)))
-		require.Equal(t, v1alpha1.ReasonRoomAvailable, <-reasons)
+		require.Equal(t, v1alpha1.ReasonRoomAvailable, nextReason())
 		lastRound := time.Now()
-		require.Equal(t, v1alpha1.ReasonFailoverNotChecked, <-reasons)
+		require.Equal(t, v1alpha1.ReasonFailoverNotChecked, nextReason())
 		require.Greater(t, time.Since(lastRound), failoverPeriod, "one failed round changes nothing")
 		require.LessOrEqual(t, time.Since(lastRound), 5*time.Minute)
 	})

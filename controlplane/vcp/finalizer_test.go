@@ -3,13 +3,10 @@ package vcp
 import (
 	"context"
 	"errors"
-	"log/slog"
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,7 +14,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -45,6 +41,16 @@ type ownedPlane struct {
 	disk       client.Object
 }
 
+func generatedSecret(plane *v1alpha1.VirtualizedControlPlane, member string) *corev1.Secret {
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: plane.Namespace, Name: member + "-bmc", OwnerReferences: fixture.Owners(plane),
+			Labels: map[string]string{markers.Cluster: plane.Name, markers.ManagedBy: markers.Product, markers.Credentials: "true"},
+		},
+		Data: map[string][]byte{"username": []byte(member), "password": []byte("walnut-42")},
+	}
+}
+
 func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec)) *ownedPlane {
 	o := fixture.ControlPlane("cp1")
 	o.Plane.Finalizers, o.Plane.Spec.DeletionPolicy, o.PDBs[0].Labels = []string{markers.Finalizer}, v1alpha1.DeleteDisks, vmpolicy.Labels(o.Name)
@@ -53,7 +59,8 @@ func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec
 	crd := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}}
 	crd.SetName("virtualizedcontrolplanes.kubevirt-redfish.io")
 	crd.SetFinalizers([]string{"customresourcecleanup.apiextensions.k8s.io"})
-	secret := (&scope{Objects: o}).generateSecret("prod-0", "prod-0-bmc")
+	secret := generatedSecret(o.Plane, "prod-0")
+	secret.OwnerReferences = secret.OwnerReferences[:1]
 	p := &ownedPlane{
 		t: t, plane: o.Plane, crd: crd, namespace: &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "cp1", UID: "namespace"}},
 		dependents: []client.Object{&kubevirtv1.VirtualMachine{ObjectMeta: o.VMs[0].ObjectMeta}, &policyv1.PodDisruptionBudget{ObjectMeta: o.PDBs[0].ObjectMeta}, secret},
@@ -61,16 +68,12 @@ func newOwnedPlane(t *testing.T, edit func(*v1alpha1.VirtualizedControlPlaneSpec
 	}
 	p.cluster = fake.NewClientBuilder().WithScheme(hosting.Scheme()).WithStatusSubresource(o.Plane).WithObjects(fixture.Namespaced(o)...).
 		WithObjects(fixture.Node(0), fixture.Node(1), fixture.Node(2), crd, secret, p.disk).Build()
-	p.Reconciler = &Reconciler{
-		Client: p.cluster, Live: p.cluster, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
-		Now:      func() time.Time { return fixture.Started.Add(time.Hour) },
-		hashCost: bcrypt.MinCost, secrets: idleWatch(),
-	}
+	p.Reconciler = newTestReconciler(p.cluster, fixture.Started.Add(time.Hour))
 	return p
 }
 
 func (p *ownedPlane) reconcile() error {
-	_, err := p.Reconcile(p.t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.plane)})
+	_, err := p.reconcileAll(p.t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.plane)})
 	return err
 }
 
@@ -184,21 +187,4 @@ func TestSecretOfAPreviousControlPlaneIsTakenOver(t *testing.T) {
 	require.NoError(t, p.reconcile())
 	p.requireOwners("cp1", "namespace")
 	require.Equal(t, password, string(secret.Data[corev1.BasicAuthPasswordKey]))
-}
-
-func TestCredentialsOfNamedMembersAreRevokedByTheirOwnControlPlaneOnly(t *testing.T) {
-	p := newOwnedPlane(t, func(*v1alpha1.VirtualizedControlPlaneSpec) {})
-	o := fixture.ControlPlane("cp1")
-	long := strings.Repeat("m", 63)
-	o.Plane.Spec.Members = []v1alpha1.Member{{Name: "master-0"}, {Name: long}}
-	s, stored := &scope{Reconciler: p.Reconciler, Objects: o}, map[string][]byte{}
-	for _, member := range []string{"master-0", long, "prod-2"} {
-		var err error
-		stored[member], err = s.hashEntry(t.Context(), member, nil)
-		require.NoError(t, err)
-	}
-	o.Plane = nil // as after a forced deletion
-	require.Len(t, s.revocations(stored), 3)
-	o.Name = "master"
-	require.Empty(t, s.revocations(stored))
 }

@@ -9,26 +9,20 @@ import (
 
 // isDueForRestart reports whether health.restartAfter applies to the member now. The rollout adds the rules of every
 // restart, such as that the member would come back on its data.
-func (s *scope) isDueForRestart(m *quorum.Member) bool {
+func (s planner) isDueForRestart(m *quorum.Member) bool {
 	after := s.Plane.Spec.Health.RestartAfter.Value()
-	hasHadItsRestart := m.Evidence.Previous.RestartedInstance != "" && !isChosenForRestart(m)
+	hasHadItsRestart := m.Evidence.Previous.RestartedInstance != "" && !m.IsChosenForRestart()
 	if after <= 0 || !m.Hangs() || hasHadItsRestart {
 		return false
 	}
-	if remaining := m.HungSince.Add(after).Sub(s.now); remaining > 0 {
-		s.requeueIn(remaining)
+	if remaining := m.HungSince.Add(after).Sub(s.At); remaining > 0 {
+		s.RequeueIn(remaining)
 		return false
 	}
 	// The quorum rule would let two of five go. But two hangs suggest a common cause, such as storage, that a restart makes worse.
-	return s.group.First(func(peer *quorum.Member) bool {
+	return s.Group.First(func(peer *quorum.Member) bool {
 		return peer != m && !peer.Healthy() && peer.Phase != v1alpha1.MemberLeaving
 	}) == nil
-}
-
-// isChosenForRestart reports whether the status names the member's VMI. It must before the eviction, so that no later
-// leader can restart the member a second time.
-func isChosenForRestart(m *quorum.Member) bool {
-	return m.VMIUID != "" && m.Evidence.Previous.RestartedInstance == m.VMIUID
 }
 
 // restartedVMI returns the next value of that field in the member's status.

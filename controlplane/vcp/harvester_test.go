@@ -18,7 +18,7 @@ func harvesterClass() *storagev1.StorageClass {
 
 func TestMemberOnHarvesterGetsClaimVolumesOnlyWhileItIsStopped(t *testing.T) {
 	c := newVMCluster(t, func(o *quorum.Objects) { o.VMIs, o.Launchers = o.VMIs[1:], o.Launchers[1:] }, harvesterClass())
-	require.NoError(t, c.scope().reconcileVMs(t.Context()))
+	require.NoError(t, c.scope().reconcile(t.Context()))
 	require.NotNil(t, c.vm("prod-0").Spec.Template.Spec.Volumes[0].PersistentVolumeClaim)
 	require.NotNil(t, c.vm("prod-1").Spec.Template.Spec.Volumes[0].DataVolume)
 }

@@ -4,31 +4,25 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
-	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
-
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
-	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // ineffective names the parts of the spec that have no effect on the existing members.
 type ineffective struct{ disks, others []string }
 
-func (s *scope) describeIneffective() ineffective {
+func (s specProgress) describeIneffective() ineffective {
 	return ineffective{
-		disks:  slices.Concat(s.wrongSizes, s.describeSettings(s.ineffectiveDiskSettings)),
+		disks:  slices.Concat(s.sizes.Wrong, s.describeSettings(s.provisioner().IneffectiveSettings)),
 		others: s.describeSettings(s.ineffectiveSettings),
 	}
 }
 
 // describeSettings names each setting once, after the members that have it.
-func (s *scope) describeSettings(settingsOf func(*quorum.Member) []string) (all []string) {
+func (s specProgress) describeSettings(settingsOf func(*quorum.Member) []string) (all []string) {
 	var affected text.Groups
-	for _, m := range s.group.Members {
+	for _, m := range s.Group.Members {
 		if s.desired[m.Name] == nil || !s.Controls(m) {
 			continue
 		}
@@ -44,7 +38,7 @@ func (s *scope) describeSettings(settingsOf func(*quorum.Member) []string) (all 
 	return all
 }
 
-func (s *scope) ineffectiveSettings(m *quorum.Member) (all []string) {
+func (s specProgress) ineffectiveSettings(m *quorum.Member) (all []string) {
 	spec := &s.Plane.Spec
 	if spec.Start && m.Phase == v1alpha1.MemberOff && m.Evidence.Data == v1alpha1.DataBlank {
 		all = append(all, "start applies only to new VMs, so use `kubevirt-redfish power on`")
@@ -55,47 +49,4 @@ func (s *scope) ineffectiveSettings(m *quorum.Member) (all []string) {
 		all = append(all, "health.restartAfter needs a guest agent, or a readiness probe that works without one")
 	}
 	return all
-}
-
-func (s *scope) ineffectiveDiskSettings(m *quorum.Member) (all []string) {
-	root, volumes := s.Plane.Spec.RootDisk, s.specVolumes(m.Name)
-	index := vmpolicy.IndexOf(s.Plane, m.Name)
-	boot := vmpolicy.DataVolumes(s.Plane, index)[0]
-	if member.HasImage(s.Plane) && (len(volumes) == 0 || volumes[0].Name != boot.Name) {
-		all = append(all, "the source of rootDisk is not used, because a template names another volume")
-	}
-	// adopt copies the size of the first member's boot disk.
-	if size := root.Size.Quantity(); index == 0 && size.Cmp(*boot.Spec.Storage.Resources.Requests.Storage()) > 0 {
-		all = append(all, "rootDisk.size does not apply to an adopted member, whose size is in members[].volumes")
-	}
-	for _, want := range volumes {
-		if have := s.findVolume(want.Name); have != nil && have.Status.Phase == cdiv1.Succeeded && !s.isReplaced(m, want) {
-			all = append(all, s.settingsForNewDisks(have, want)...)
-		}
-	}
-	return all
-}
-
-// settingsForNewDisks describes how the spec differs from a finished DataVolume.
-func (s *scope) settingsForNewDisks(have, want *cdiv1.DataVolume) (all []string) {
-	if have.Spec.Storage == nil {
-		return nil
-	}
-	involvesImage := isImport(have) || !isBlank(&want.Spec) // an adopted DataVolume may have any source
-	if involvesImage && originalRequest(have).source != requestOf(&want.Spec).source {
-		all = append(all, "the source of rootDisk applies only to new disks, as after `kubevirt-redfish replace`")
-	}
-	if claim := s.Claims[want.Name]; claim != nil && hasOtherStorage(claim, have.Spec.Storage, want.Spec.Storage) {
-		all = append(all, "a disk's storage class and modes apply only to new disks, as after `kubevirt-redfish replace`, "+
-			"and never to EFI and TPM state, which follows KubeVirt's vmStateStorageClass")
-	}
-	return all
-}
-
-// hasOtherStorage compares with the claim what the spec may leave to defaults. The cache has no access modes of claims.
-func hasOtherStorage(claim *corev1.PersistentVolumeClaim, have, want *cdiv1.StorageSpec) bool {
-	otherClass := want.StorageClassName != nil && !ptr.Equal(want.StorageClassName, claim.Spec.StorageClassName)
-	otherMode := want.VolumeMode != nil && !ptr.Equal(want.VolumeMode, claim.Spec.VolumeMode)
-	otherAccess := len(have.AccessModes) > 0 && !slices.Contains(have.AccessModes, want.AccessModes[0])
-	return otherClass || otherMode || otherAccess
 }

@@ -1,10 +1,14 @@
 package vcp
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -57,7 +61,12 @@ func TestRecordOfAnInstallerEndsWhenItIsOfNoMoreUse(t *testing.T) {
 func TestRecordOfAnInstallerOutlastsAFailedWrite(t *testing.T) {
 	for _, end := range []record.InstallerEnd{record.InstallerRestarted, record.InstallerStopped} {
 		o := fixture.ControlPlane("cp1")
+		o.Plane.Finalizers = []string{markers.Finalizer}
 		afterUnwatchedInstaller(end)(o)
-		require.False(t, isInstallationSettled(quorum.Observe(o, fixture.Started.AddDate(0, 0, 1)).Members[0]), end)
+		s := newEmptyTestEnv(t, append(fixture.Namespaced(o), fixture.Node(0))...)
+		denied := errors.New("denied")
+		s.client = failWrites[*corev1.PersistentVolumeClaim](s.client.(client.WithWatch), denied)
+		require.ErrorIs(t, s.reconcileOnce(interceptor.Funcs{}), denied)
+		require.NotEmpty(t, fetch[kubevirtv1.VirtualMachine](s, "prod-0").Annotations[record.InstallationAnnotation], end)
 	}
 }

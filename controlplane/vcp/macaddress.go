@@ -8,6 +8,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
@@ -25,7 +26,7 @@ func macsOf(vm *kubevirtv1.VirtualMachine) (all []string) {
 
 // checkMACs looks for duplicates only among members in the same namespace, so that another tenant cannot block
 // creation. Preflight checks all other VMs.
-func (s *scope) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) error {
+func (s machines) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) error {
 	var all kubevirtv1.VirtualMachineList
 	err := s.Client.List(ctx, &all, client.InNamespace(want.Namespace), client.UnsafeDisableDeepCopy)
 	users := map[string][]string{}
@@ -36,7 +37,7 @@ func (s *scope) checkMACs(ctx context.Context, want *kubevirtv1.VirtualMachine) 
 	}
 	for _, mac := range macsOf(want) {
 		if len(users[mac]) > 0 && !slices.Contains(users[mac], want.Name) {
-			return provisionError{v1alpha1.ReasonMACAddressTaken, slices.Min(users[mac]) + " already uses MAC address " + mac}
+			return managed.Fail(v1alpha1.ReasonMACAddressTaken, slices.Min(users[mac])+" already uses MAC address "+mac)
 		}
 	}
 	return err

@@ -20,11 +20,10 @@ var requestsChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool
 }}
 
 // readWaits finds the drains and maintenances that the control plane holds up.
-func (s *scope) readWaits(ctx context.Context) error {
+func (s health) readWaits(ctx context.Context) ([]maintenance.Wait, error) {
 	var all v1alpha1.HostMaintenanceList
 	if err := s.Client.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
-		return err
+		return nil, err
 	}
-	s.waits = maintenance.Waits(s.group, s.Nodes, maintenance.Requests(all.Items...))
-	return nil
+	return maintenance.Waits(s.Group, s.Nodes, maintenance.Requests(all.Items...)), nil
 }

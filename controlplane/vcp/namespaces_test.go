@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -13,9 +15,9 @@ import (
 func TestControlPlaneThatLeavesTheListIsLeftAloneButLosesItsCredentials(t *testing.T) {
 	s := newTestEnv(t)
 	hashes := func() map[string][]byte {
-		stored, err := (&scope{Reconciler: s.reconciler}).readHashes(t.Context(), s.client)
-		require.NoError(t, err)
-		return stored
+		var secret corev1.Secret
+		require.NoError(t, s.client.Get(t.Context(), client.ObjectKey{Namespace: "ours", Name: markers.CredentialsSecret}, &secret))
+		return secret.Data
 	}
 	require.Len(t, hashes(), 3)
 	s.warnings()

@@ -54,7 +54,7 @@ func presentLauncher(m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt, quotas []c
 }
 
 // restartOf reads the NetworkAttachmentDefinitions only if the networks change.
-func (s *scope) restartOf(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (restart, error) {
+func (s planner) restartOf(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (restart, error) {
 	r := newRestart(m, s.desired[m.Name], kubeVirt)
 	before, after := presentSpec(m).Networks, s.desired[m.Name].Spec.Template.Spec.Networks
 	if reflect.DeepEqual(before, after) {
@@ -70,7 +70,7 @@ func (s *scope) restartOf(ctx context.Context, m *quorum.Member, kubeVirt *kubev
 	return r, err
 }
 
-func (s *scope) networkDevices(ctx context.Context, networks []kubevirtv1.Network) (capacity.Amounts, error) {
+func (s planner) networkDevices(ctx context.Context, networks []kubevirtv1.Network) (capacity.Amounts, error) {
 	devices := capacity.Amounts{}
 	for _, network := range networks {
 		if network.Multus == nil {

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -32,7 +33,7 @@ func TestControlPlaneIsNeverTheOnlyOwnerOfAVM(t *testing.T) {
 			release(s)
 			check := func(o client.Object) {
 				if _, isVM := o.(*kubevirtv1.VirtualMachine); isVM && metav1.IsControlledBy(o, s.plane()) {
-					require.True(t, isOwnedByNamespace(o), "the garbage collector could delete %s", o.GetName())
+					require.True(t, managed.IsOwnedByNamespace(o), "the garbage collector could delete %s", o.GetName())
 				}
 			}
 			s.reconciler.Client = interceptor.NewClient(s.client.(client.WithWatch), interceptor.Funcs{

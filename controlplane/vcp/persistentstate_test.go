@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -27,7 +28,7 @@ func (s *testEnv) createStateClaim(name, vmName string) {
 
 func (s *testEnv) outlastsItsVM(claim string) bool {
 	s.Helper()
-	return isOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, claim))
+	return managed.IsOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, claim))
 }
 
 func (s *testEnv) deleteAndFinalize() {

@@ -22,7 +22,7 @@ import (
 // A WaitForFirstConsumer disk binds where the member's first pod is scheduled. Pod anti-affinity does not keep that apart
 // from a member that has no pod at the moment, and two members with local disks on one node can never both run. A
 // preference leaves the choice to the scheduler where those nodes are full. It is outside the revision.
-func (s *scope) spreadDisks(vm *kubevirtv1.VirtualMachine, classes []storagev1.StorageClass) {
+func (s machines) spreadDisks(vm *kubevirtv1.VirtualMachine, classes []storagev1.StorageClass) {
 	waitsForConsumer := func(disk *cdiv1.DataVolume) bool {
 		class := vmpolicy.StorageClass(classes, ptr.Deref(disk.Spec.Storage.StorageClassName, ""))
 		return class != nil && ptr.Deref(class.VolumeBindingMode, "") == storagev1.VolumeBindingWaitForFirstConsumer
@@ -32,7 +32,7 @@ func (s *scope) spreadDisks(vm *kubevirtv1.VirtualMachine, classes []storagev1.S
 	if !bindsLate || s.Plane.Spec.Replicas == 1 || len(nodePreferences(spec)) > 0 {
 		return
 	}
-	sharers := s.group.Count(func(m *quorum.Member) bool { return m.VM == nil })
+	sharers := s.Group.Count(func(m *quorum.Member) bool { return m.VM == nil })
 	var share []string
 	for domains := range slices.Chunk(s.freeDomains(spec), max(sharers, 1)) {
 		share = append(share, domains[0])
@@ -50,18 +50,18 @@ func (s *scope) spreadDisks(vm *kubevirtv1.VirtualMachine, classes []storagev1.S
 
 // freeDomains returns the sorted values of the topology key where a VMI with this spec can run, and no member does or
 // prefers to.
-func (s *scope) freeDomains(spec *kubevirtv1.VirtualMachineInstanceSpec) []string {
+func (s machines) freeDomains(spec *kubevirtv1.VirtualMachineInstanceSpec) []string {
 	key := s.Plane.Spec.Placement.TopologyKey
 	addedByKubeVirt := labels.Set{kubevirtv1.NodeSchedulable: "true", corev1.LabelArchStable: spec.Architecture}
 	launcher := corev1.PodSpec{NodeSelector: labels.Merge(spec.NodeSelector, addedByKubeVirt), Affinity: spec.Affinity, Tolerations: spec.Tolerations}
 	newMember := &quorum.Member{Pod: &corev1.Pod{Spec: launcher}}
 	free := sets.New[string]()
 	for name, node := range s.Nodes {
-		if node.Labels[key] != "" && (quorum.Nodes{name: node}).Spare(s.group, newMember) {
+		if node.Labels[key] != "" && (quorum.Nodes{name: node}).Spare(s.Group, newMember) {
 			free.Insert(node.Labels[key])
 		}
 	}
-	for _, m := range s.group.Members {
+	for _, m := range s.Group.Members {
 		if node := s.Nodes[m.Node]; node != nil {
 			free.Delete(node.Labels[key])
 			continue

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -21,9 +22,9 @@ const memberPriority = 1_000_000_000
 // keepPriorityClass restores the members' PriorityClass until ctx ends.
 func (r *Reconciler) keepPriorityClass(ctx context.Context) error {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
-		attempt, cancel := context.WithTimeout(ctx, retryAfter)
+		attempt, cancel := context.WithTimeout(ctx, managed.RetryAfter)
 		defer cancel()
-		if err := r.ensurePriorityClass(attempt); err != nil && ctx.Err() == nil {
+		if err := ensurePriorityClass(attempt, r.Env); err != nil && ctx.Err() == nil {
 			r.Logger.Warn("failed to ensure PriorityClass", "err", err)
 		}
 	}, time.Minute)
@@ -33,10 +34,10 @@ func (r *Reconciler) keepPriorityClass(ctx context.Context) error {
 // ensurePriorityClass creates the members' PriorityClass, and never changes an existing one. The class is not in the
 // manifests because it must outlive an uninstallation: the API server rejects pods whose class is missing, so no member
 // could restart.
-func (r *Reconciler) ensurePriorityClass(ctx context.Context) error {
-	err := r.Live.Get(ctx, client.ObjectKey{Name: markers.MemberPriorityClass}, &schedulingv1.PriorityClass{})
+func ensurePriorityClass(ctx context.Context, env *managed.Env) error {
+	err := env.Live.Get(ctx, client.ObjectKey{Name: markers.MemberPriorityClass}, &schedulingv1.PriorityClass{})
 	if apierrors.IsNotFound(err) {
-		err = r.Client.Create(ctx, &schedulingv1.PriorityClass{
+		err = env.Client.Create(ctx, &schedulingv1.PriorityClass{
 			ObjectMeta: metav1.ObjectMeta{Name: markers.MemberPriorityClass, Labels: map[string]string{markers.ManagedBy: markers.Product}},
 			Value:      memberPriority,
 			// Otherwise anyone who can create a control plane could shut down other tenants' VMs.

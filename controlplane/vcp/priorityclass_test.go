@@ -9,13 +9,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 func TestPriorityClassIsCreatedButNeverChanged(t *testing.T) {
 	cluster := fake.NewClientBuilder().Build()
 	ensure := func() *schedulingv1.PriorityClass {
-		require.NoError(t, (&Reconciler{Client: cluster, Live: cluster}).ensurePriorityClass(t.Context()))
+		require.NoError(t, ensurePriorityClass(t.Context(), &managed.Env{Client: cluster, Live: cluster}))
 		class := &schedulingv1.PriorityClass{}
 		require.NoError(t, cluster.Get(t.Context(), client.ObjectKey{Name: markers.MemberPriorityClass}, class))
 		return class

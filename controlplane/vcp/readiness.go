@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -38,17 +36,16 @@ type obstacle struct {
 
 // readinessInput is all that decides the three conditions.
 type readinessInput struct {
-	progressing, placed metav1.Condition
-	// failure has the reason and message of Provisioned if the spec could not be applied, and is zero otherwise.
-	failure metav1.Condition
+	progress step
+	placed   report
+	// failure is zero unless the spec could not be applied.
+	failure obstacle
 	// disks is zero unless a disk has yet to be created or populated.
 	disks obstacle
 	// members are those that the spec declares.
 	members []*quorum.Member
 	// hasChange is true if a member or the size of a disk differs from the spec, or a restart has been requested.
 	hasChange bool
-	// holdMayEnd is true if the confirmation or restart that Progressing asks for may become unnecessary.
-	holdMayEnd bool
 	// hasImage is true if new members need no installer.
 	hasImage           bool
 	isUnderMaintenance bool
@@ -65,16 +62,16 @@ type readinessInput struct {
 // readiness is the result of [assessReadiness].
 type readiness struct {
 	// state is the type of the one condition that is true.
-	state           string
-	reason, message string
+	state string
+	obstacle
 	// blockedSince is zero unless the timeout runs or has passed.
 	blockedSince time.Time
 }
 
 // assessReadiness decides whether the controller has done what the spec asks.
 func assessReadiness(in readinessInput) readiness {
-	worst := mostSevere(in.failureObstacle(), in.disks, in.rolloutObstacle(), in.memberObstacle())
-	r := readiness{state: v1alpha1.Reconciling, reason: worst.reason, message: worst.message}
+	worst := mostSevere(in.failure, in.disks, in.rolloutObstacle(), in.memberObstacle())
+	r := readiness{state: v1alpha1.Reconciling, obstacle: worst}
 	switch worst.severity {
 	case noObstacle:
 		r.state, r.reason = v1alpha1.Ready, v1alpha1.ReasonReconciled
@@ -101,45 +98,13 @@ func mostSevere(obstacles ...obstacle) obstacle {
 	return slices.MaxFunc(obstacles, func(a, b obstacle) int { return cmp.Compare(a.severity, b.severity) })
 }
 
-func (in readinessInput) failureObstacle() obstacle {
-	o := obstacle{blocked, in.failure.Reason, in.failure.Message} // what is missing, such as a Secret, may be applied next
-	isSettled := in.wasReady && !in.isNewGeneration
-	switch {
-	case o.reason == "", o.reason == v1alpha1.ReasonRequestFailed && isSettled:
-		return obstacle{}
-	case in.progressing.Reason == v1alpha1.ReasonInvalidSpec, o.reason == v1alpha1.ReasonCrossNamespaceReference:
-		o.severity = needsPerson
-	case o.reason == v1alpha1.ReasonCreating, o.reason == v1alpha1.ReasonAwaitingDisks:
-		o.severity = inProgress
-	}
-	return o
-}
-
 func (in readinessInput) rolloutObstacle() obstacle {
-	o := obstacle{inProgress, in.progressing.Reason, in.progressing.Message}
-	// The restart of a member that hangs, or the repair of the PDB, is no change.
-	onlyRepairs := in.wasReady && !in.hasChange
-	switch {
-	case o.reason == v1alpha1.ReasonInsufficientCapacity:
-		o.severity = blockedByCluster
-	case o.reason == v1alpha1.ReasonConfirmationRequired:
-		o.severity = in.holdSeverity()
-	case o.reason == v1alpha1.ReasonAddressesLost, o.reason == v1alpha1.ReasonAwaitingEtcdRemoval:
-		// A guest may get its address late, and the target cluster may show that a member has left.
-		o.severity = blocked
-	case in.progressing.Status != metav1.ConditionTrue, onlyRepairs:
+	p := in.progress
+	onlyRepairs := p.mayBeRepair && in.wasReady && !in.hasChange
+	if p.severity == noObstacle || onlyRepairs {
 		return obstacle{}
-	case o.reason == v1alpha1.ReasonRestartRequired:
-		o.severity = in.holdSeverity()
 	}
-	return o
-}
-
-func (in readinessInput) holdSeverity() severity {
-	if in.holdMayEnd {
-		return blocked
-	}
-	return needsPerson
+	return obstacle{severity: p.severity, reason: p.reason, message: p.message}
 }
 
 // memberObstacle applies only until the control plane is Ready. What happens to its members afterwards is no change.
@@ -151,10 +116,10 @@ func (in readinessInput) memberObstacle() (worst obstacle) {
 	for _, m := range in.members {
 		isPending := m.Phase == v1alpha1.MemberPending
 		bootsImage := in.hasImage && !m.Installed && !m.Installer && m.Phase != v1alpha1.MemberOff
-		o := obstacle{inProgress, v1alpha1.ReasonAwaitingMember, m.Name + " has yet to start"}
+		o := obstacle{severity: inProgress, reason: v1alpha1.ReasonAwaitingMember, message: m.Name + " has yet to start"}
 		switch {
 		case m.Unschedulable:
-			o = obstacle{blockedByCluster, in.placed.Reason, in.placed.Message}
+			o = obstacle{severity: blockedByCluster, reason: in.placed.reason, message: in.placed.message}
 		case isPending && in.disks.severity == noObstacle && slices.Contains(failedStarts, m.Cause()):
 			o.severity, o.message = blockedByCluster, m.Name+" cannot start: "+m.HealthProblem.String()
 		case isPending:
@@ -168,18 +133,24 @@ func (in readinessInput) memberObstacle() (worst obstacle) {
 	return worst
 }
 
-// conditions leaves out the message where it would only repeat that of Ready.
-func (r readiness) conditions() []metav1.Condition {
-	var all []metav1.Condition
-	for _, kind := range []string{v1alpha1.Ready, v1alpha1.Reconciling, v1alpha1.Stalled} {
-		switch kind {
-		case r.state:
-			all = append(all, condTrue(kind, r.reason, r.message))
-		case v1alpha1.Ready:
-			all = append(all, condFalse(kind, r.reason, r.message))
-		default:
-			all = append(all, condFalse(kind, r.reason, ""))
-		}
+func (r readiness) ready() report { return r.report(v1alpha1.Ready, r.message) }
+
+// reconciling and stalled leave out the message where it would only repeat that of Ready.
+func (r readiness) reconciling() report { return r.report(v1alpha1.Reconciling, "") }
+
+func (r readiness) stalled() report {
+	hasOwnEvent := r.reason == v1alpha1.ReasonConfirmationRequired // from Progressing, at the same moment
+	return r.report(v1alpha1.Stalled, "").warningIf(r.state == v1alpha1.Stalled && !hasOwnEvent)
+}
+
+// report returns the zero value if nothing has been assessed.
+func (r readiness) report(kind, messageIfFalse string) report {
+	switch r.state {
+	case "":
+		return report{}
+	case kind:
+		return isTrue(r.reason, r.message)
+	default:
+		return isFalse(r.reason, messageIfFalse)
 	}
-	return all
 }

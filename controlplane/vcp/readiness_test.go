@@ -150,6 +150,7 @@ func TestStatusOfAnEarlierReleaseBecomesReadyDespiteAFailedMember(t *testing.T) 
 	s := newReadyEnv(t)
 	s.makeUnschedulable("prod-0")
 	plane := s.plane()
+	plane.Status.Rollout = nil
 	for _, kind := range []string{v1alpha1.Ready, v1alpha1.Reconciling, v1alpha1.Stalled} {
 		meta.RemoveStatusCondition(&plane.Status.Conditions, kind)
 	}
@@ -176,7 +177,7 @@ func TestFailedPlacementOfAChangeStallsOutsideAMaintenance(t *testing.T) {
 func TestFailedImportStallsUntilTheSpecIsCorrected(t *testing.T) {
 	s := newFailingImportEnv(t)
 	s.pass(startTimeout - time.Second)
-	result, err := s.reconciler.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
+	result, err := s.reconciler.reconcileAll(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
 	require.NoError(t, err)
 	require.Equal(t, time.Second, result.RequeueAfter, "no watch reports the deadline")
 	s.pass(time.Second)
@@ -215,8 +216,8 @@ func TestMemberThatIsOffIsDoneOnceItHasItsDisks(t *testing.T) {
 }
 
 func TestReadinessOfEachHoldAndMember(t *testing.T) {
-	hold := func(status metav1.ConditionStatus, reason string) readinessInput {
-		return readinessInput{hasChange: true, progressing: metav1.Condition{Status: status, Reason: reason}}
+	hold := func(at stage) readinessInput {
+		return readinessInput{hasChange: true, progress: step{stage: at}}
 	}
 	starts := func(hasImage bool, m quorum.Member) readinessInput {
 		return readinessInput{hasImage: hasImage, members: []*quorum.Member{&m}}
@@ -226,19 +227,18 @@ func TestReadinessOfEachHoldAndMember(t *testing.T) {
 		in                          readinessInput
 		first, later, inMaintenance string
 	}{
-		"no capacity":           {hold("True", v1alpha1.ReasonInsufficientCapacity), reconciling, stalled, reconciling},
-		"no capacity, as False": {hold("False", v1alpha1.ReasonInsufficientCapacity), reconciling, stalled, reconciling},
-		"lost addresses":        {hold("True", v1alpha1.ReasonAddressesLost), reconciling, stalled, stalled},
-		"still in etcd":         {hold("True", v1alpha1.ReasonAwaitingEtcdRemoval), reconciling, stalled, stalled},
-		"needs downtime":        {hold("True", v1alpha1.ReasonRestartRequired), stalled, stalled, stalled},
-		"paused":                {hold("True", v1alpha1.ReasonPaused), reconciling, reconciling, reconciling},
-		"slow rollout":          {hold("True", v1alpha1.ReasonRollingOut), reconciling, reconciling, reconciling},
-		"awaits an installer":   {starts(false, quorum.Member{Phase: v1alpha1.MemberInstalling}), ready, ready, ready},
-		"boots its image":       {starts(true, quorum.Member{Phase: v1alpha1.MemberInstalling}), reconciling, reconciling, reconciling},
-		"ISO over an image":     {starts(true, quorum.Member{Phase: v1alpha1.MemberInstalling, Installer: true}), ready, ready, ready},
-		"image, off":            {starts(true, quorum.Member{Phase: v1alpha1.MemberOff}), ready, ready, ready},
-		"pending":               {starts(false, quorum.Member{Phase: v1alpha1.MemberPending}), reconciling, reconciling, reconciling},
-		"no node":               {starts(false, quorum.Member{Phase: v1alpha1.MemberPending, Unschedulable: true}), reconciling, stalled, reconciling},
+		"no capacity":         {hold(lackingRoom), reconciling, stalled, reconciling},
+		"lost addresses":      {hold(addressesLost), reconciling, stalled, stalled},
+		"still in etcd":       {hold(awaitingEtcdRemoval), reconciling, stalled, stalled},
+		"needs downtime":      {hold(restartRequired), stalled, stalled, stalled},
+		"paused":              {hold(pausedChange), reconciling, reconciling, reconciling},
+		"slow rollout":        {hold(rollingOut), reconciling, reconciling, reconciling},
+		"awaits an installer": {starts(false, quorum.Member{Phase: v1alpha1.MemberInstalling}), ready, ready, ready},
+		"boots its image":     {starts(true, quorum.Member{Phase: v1alpha1.MemberInstalling}), reconciling, reconciling, reconciling},
+		"ISO over an image":   {starts(true, quorum.Member{Phase: v1alpha1.MemberInstalling, Installer: true}), ready, ready, ready},
+		"image, off":          {starts(true, quorum.Member{Phase: v1alpha1.MemberOff}), ready, ready, ready},
+		"pending":             {starts(false, quorum.Member{Phase: v1alpha1.MemberPending}), reconciling, reconciling, reconciling},
+		"no node":             {starts(false, quorum.Member{Phase: v1alpha1.MemberPending, Unschedulable: true}), reconciling, stalled, reconciling},
 	} {
 		in := c.in
 		in.now, in.timeout = fixture.Started, startTimeout

@@ -6,14 +6,17 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 )
 
 // newReappliedPlane has used members, and a control plane with neither annotations nor a status.
@@ -32,7 +35,7 @@ func newReappliedPlane(t *testing.T) *testEnv {
 // reconcileOnce wraps the reconciler's client first.
 func (s *testEnv) reconcileOnce(funcs interceptor.Funcs) error {
 	s.reconciler.Client = interceptor.NewClient(s.client.(client.WithWatch), funcs)
-	_, err := s.reconciler.Reconcile(s.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
+	_, err := s.reconciler.reconcileAll(s.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
 	return err
 }
 
@@ -87,4 +90,20 @@ func TestStaleControlPlaneGetsNeitherUsedMembersNorAStatus(t *testing.T) {
 	}))
 	require.Empty(t, s.plane().Annotations[member.UsedAnnotation])
 	require.Empty(t, s.plane().Status.Members)
+}
+
+func TestReportIsWrittenOnceAndKeepsAMissingMember(t *testing.T) {
+	s := newTestEnv(t, func(o *quorum.Objects) { o.Plane.Spec.Paused = true })
+	vm := fetch[kubevirtv1.VirtualMachine](s, "prod-0")
+	require.Equal(t, &record.MemberReport{
+		Version: 1, VM: string(vm.UID), ControlPlane: "prod", Members: []string{"prod-0", "prod-1", "prod-2"}, Established: true,
+		VMI: "cp1-prod-0-instance", Phase: record.MemberHealthy, Installed: true, DefaultProtection: true,
+	}, record.ParseMemberReport(vm.Annotations[record.MemberAnnotation]))
+	require.Equal(t, "Warn", vm.Annotations[markers.ResetProtection])
+	require.NotContains(t, vm.Spec.Template.ObjectMeta.Annotations, record.MemberAnnotation)
+
+	s.deleteVM("prod-1")
+	s.settle()
+	require.Equal(t, v1alpha1.MemberMissing, s.plane().Status.Members[1].Phase)
+	require.Equal(t, vm.ResourceVersion, fetch[kubevirtv1.VirtualMachine](s, "prod-0").ResourceVersion)
 }

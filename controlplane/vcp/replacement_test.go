@@ -38,7 +38,7 @@ func TestReplacementEndsOnceTheNewMemberIsHealthy(t *testing.T) {
 				o.Plane.Annotations = map[string]string{markers.Replacing: record}
 				tc.edit(o)
 			}, claim)
-			require.NoError(t, c.scope().reconcileVMs(t.Context()))
+			require.NoError(t, c.scope().reconcile(t.Context()))
 			require.Equal(t, tc.ends, c.scope().Plane.Annotations[markers.Replacing] == "")
 			require.Equal(t, tc.ends, c.vm("prod-0").Annotations[markers.Replaced] == since)
 		})

@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -116,7 +117,7 @@ func TestRestoredClaimOutlastsItsVMAndIsGivenToTheNext(t *testing.T) {
 	s := newTestEnv(t, withBoundClaims)
 	s.restore("prod-0")
 	s.settle()
-	require.True(t, isOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, "prod-0-restored")), "also before the confirmation")
+	require.True(t, managed.IsOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, "prod-0-restored")), "also before the confirmation")
 	s.annotate(markers.Confirm, s.requireRestoreIsDoubted())
 	s.deleteDisk("prod-0-root")
 	s.deleteVM("prod-0")
@@ -135,14 +136,14 @@ func TestVMIsNotDeletedWhileItWouldTakeAClaimWithIt(t *testing.T) {
 		},
 	})
 	s.deleteAll(s.plane())
-	_, err := s.reconciler.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
+	_, err := s.reconciler.reconcileAll(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s.plane())})
 	require.ErrorContains(t, err, "denied")
 	require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-0"))
 
 	s.reconciler.Client = s.client
 	s.settle()
 	require.False(t, exists[kubevirtv1.VirtualMachine](s, "prod-0"))
-	require.True(t, isOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, "prod-0-restored")))
+	require.True(t, managed.IsOwnedByNamespace(fetch[corev1.PersistentVolumeClaim](s, "prod-0-restored")))
 }
 
 func TestDeletePolicyFollowsTheClaimsThatWereAccepted(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
@@ -16,7 +17,7 @@ import (
 type rollout struct {
 	group *quorum.Group
 	// budget is zero if the PDB is missing or has drifted.
-	budget budget
+	budget protection.Budget
 	// members are declared or surplus.
 	members []candidate
 	paused  bool
@@ -29,7 +30,7 @@ type rollout struct {
 // candidate is a member and how it differs from the spec.
 type candidate struct {
 	*quorum.Member
-	absent, deleting, surplus bool
+	isControlled, absent, deleting, surplus bool
 	// oldTemplate and oldVMI are true if the VM or the VMI has an outdated revision.
 	oldTemplate, oldVMI bool
 	// restart is true if the VMI is listed in [markers.Restart], and hung if health.restartAfter applies to it.
@@ -60,19 +61,20 @@ const (
 
 const pausedMessage = "spec.paused is set; "
 
-// step is at most one write, with the reason and message for the Progressing condition. The zero step means done.
+// step is at most one write, with its stage and the message for the Progressing condition. The zero step means done.
 type step struct {
-	verb            verb
-	member          *quorum.Member
-	reason, message string
+	stage
+	verb    verb
+	member  *quorum.Member
+	message string
 	// unattended is true for an eviction that nobody has asked for.
 	unattended bool
 }
 
 // next returns the next step. The PDB comes first: it must count a member from before its creation until it is gone.
 func (r *rollout) next() step {
-	if !r.budget.protects(r.group) {
-		return step{reason: v1alpha1.ReasonBudgeting, message: "updating the PodDisruptionBudget"}
+	if !r.budget.Protects(r.group) {
+		return step{stage: budgeting, message: "updating the PodDisruptionBudget"}
 	}
 	next := r.nextChange()
 	if !r.paused || next == (step{}) {
@@ -81,13 +83,13 @@ func (r *rollout) next() step {
 	if next.verb != "" {
 		next.message = "next step: " + strings.ToLower(string(next.verb)) + " " + next.member.Name
 	}
-	return step{reason: v1alpha1.ReasonPaused, message: pausedMessage + next.message}
+	return step{stage: pausedChange, message: pausedMessage + next.message}
 }
 
 func (r *rollout) nextChange() step {
 	for _, c := range r.members {
 		if c.absent {
-			return step{verb: create, member: c.Member, reason: v1alpha1.ReasonCreatingMember, message: c.Name + " is being created"}
+			return step{verb: create, member: c.Member, stage: creating, message: c.Name + " is being created"}
 		}
 	}
 	// Neither kind of change waits for the other, because each may be what the other needs.
@@ -105,7 +107,7 @@ func (r *rollout) nextChange() step {
 // scaleDown deletes members that have left etcd, one at a time, while no installed member is down.
 func (r *rollout) scaleDown() (waiting step) {
 	if i := slices.IndexFunc(r.members, func(c candidate) bool { return c.deleting }); i >= 0 {
-		return step{reason: v1alpha1.ReasonDeleting, message: r.members[i].Name + " is being deleted"}
+		return step{stage: deleting, message: r.members[i].Name + " is being deleted"}
 	}
 	hasQuorum := r.group.Count((*quorum.Member).Healthy) >= r.group.Quorum()
 	down := r.group.First(func(m *quorum.Member) bool {
@@ -119,13 +121,13 @@ func (r *rollout) scaleDown() (waiting step) {
 			continue
 		}
 		if c.Phase != v1alpha1.MemberLeaving {
-			waiting = cmp.Or(waiting, step{reason: v1alpha1.ReasonAwaitingEtcdRemoval, message: c.describeEtcdRemoval()})
+			waiting = cmp.Or(waiting, step{stage: awaitingEtcdRemoval, message: c.describeEtcdRemoval()})
 			continue
 		}
 		if down == nil {
-			return step{verb: remove, member: c.Member, reason: v1alpha1.ReasonScalingDown, message: c.Name + " has left etcd and is being deleted"}
+			return step{verb: remove, member: c.Member, stage: scalingDown, message: c.Name + " has left etcd and is being deleted"}
 		}
-		waiting = step{reason: v1alpha1.ReasonScalingDown, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
+		waiting = step{stage: scalingDown, message: c.Name + " is not deleted while " + r.group.Describe(down, time.Time{})}
 	}
 	return waiting
 }
@@ -180,7 +182,7 @@ func (r *rollout) outdated() []candidate {
 }
 
 func (r *rollout) updateStep(c candidate) step {
-	s := step{member: c.Member, reason: v1alpha1.ReasonRollingOut}
+	s := step{member: c.Member, stage: rollingOut}
 	if blocker := r.checkUpdate(c); blocker.Exists() {
 		// No member can become healthy first if all of them need the change.
 		mayNeedChange := c.oldTemplate && c.Installed && r.group.Count((*quorum.Member).Healthy) == 0
@@ -204,7 +206,10 @@ func (r *rollout) updateStep(c candidate) step {
 		return s
 	}
 	if r.needsDowntime() {
-		s.reason = v1alpha1.ReasonRestartRequired
+		s.stage = restartRequired
+		if c.Phase == v1alpha1.MemberStopping {
+			s.stage = restartBegun
+		}
 		s.message = c.Name + " cannot be spared: restart it when downtime is acceptable, or set spec.allowDowntime"
 		return s
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/model"
@@ -23,7 +24,7 @@ type schedule struct {
 
 func (s *schedule) observe() (*rollout, [5]model.Machine) {
 	g, seen := s.Watch(s.plane)
-	r := &rollout{group: g, budget: budget{minAvailable: s.plane.MinAvailable}}
+	r := &rollout{group: g, budget: protection.Budget{MinAvailable: s.plane.MinAvailable}}
 	for i, m := range seen {
 		c := candidate{Member: g.Member(model.Name(i)), surplus: i >= s.replicas, deleting: m.Deleted, absent: m.Power == model.Absent}
 		switch {
@@ -172,7 +173,7 @@ func TestRolloutWaitsForBlockedMembers(t *testing.T) {
 			c.Name = model.Name(i)
 			r.members, r.group.Members = append(r.members, c), append(r.group.Members, c.Member)
 		}
-		r.budget = budgetOf(r.group.MinAvailable())
+		r.budget = protection.BudgetOf(r.group.MinAvailable())
 		next := r.next()
 		require.Equal(t, want, next.message)
 		require.Empty(t, next.verb, want)

@@ -14,21 +14,20 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 // nextStep returns the next step of the rollout that gives no member a template with which it might not start.
-func (s *scope) nextStep(ctx context.Context) (step, error) {
+func (s planner) nextStep(ctx context.Context, r *rollout) (step, error) {
 	for {
-		next := s.rollout.next()
-		c := s.rollout.needsRoomCheck(next)
+		next := r.next()
+		c := r.needsRoomCheck(next)
 		if c == nil || s.Plane.Annotations[markers.Confirm] == s.roomToken() {
 			return next, nil
 		}
 		var err error
 		if c.roomHold, err = s.roomHold(ctx, c.Member); err != nil {
-			return step{reason: v1alpha1.ReasonRollingOut, message: c.Name + " is waiting: it is not known whether it would fit"}, err
+			return step{stage: rollingOut, message: c.Name + " is waiting: it is not known whether it would fit"}, err
 		}
 		if c.roomHold.reason == "" {
 			return next, nil
@@ -37,7 +36,7 @@ func (s *scope) nextStep(ctx context.Context) (step, error) {
 }
 
 // roomHold returns the zero step if the member's next pod is known to fit.
-func (s *scope) roomHold(ctx context.Context, m *quorum.Member) (step, error) {
+func (s planner) roomHold(ctx context.Context, m *quorum.Member) (step, error) {
 	var kubeVirts kubevirtv1.KubeVirtList
 	if err := s.Client.List(ctx, &kubeVirts, client.UnsafeDisableDeepCopy); err != nil {
 		return step{}, err
@@ -50,24 +49,24 @@ func (s *scope) roomHold(ctx context.Context, m *quorum.Member) (step, error) {
 	added := capacity.LauncherOfVM(s.desired[m.Name], kubeVirt).Unknown().Since(capacity.LauncherOfVM(m.VM, kubeVirt).Unknown())
 	if len(added) > 0 && s.Plane.Annotations[markers.Confirm] != s.podToken() {
 		problem := doubt + "it is unknown what its pod needs for " + added.String() + "; remove that from the spec"
-		return s.hold(v1alpha1.ReasonConfirmationRequired, problem, s.podToken(), nil), nil
+		return s.hold(confirmingSpec, problem, s.podToken(), nil), nil
 	}
 	lack, err := s.checkRoom(ctx, m, kubeVirt)
 	if lack == "" || err != nil {
 		return step{}, err
 	}
-	return s.hold(v1alpha1.ReasonInsufficientCapacity, doubt+lack, s.roomToken(), nil), nil
+	return s.hold(lackingRoom, doubt+lack, s.roomToken(), nil), nil
 }
 
 // podToken confirms settings whose effect on the pod is unknown. The room for the rest is still checked.
-func (s *scope) podToken() string { return s.specToken() + "-pod" }
+func (s planner) podToken() string { return s.specToken() + "-pod" }
 
 // roomToken confirms all that podToken does too. Both extend the spec's token, because they replace that one in the annotation.
-func (s *scope) roomToken() string { return s.specToken() + "-room" }
+func (s planner) roomToken() string { return s.specToken() + "-room" }
 
 // checkRoom returns what the member's next pod would lack and a remedy, or "". It makes no API call for a member that fits into
 // the room that it leaves.
-func (s *scope) checkRoom(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
+func (s planner) checkRoom(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
 	r, err := s.restartOf(ctx, m, kubeVirt)
 	if err != nil {
 		return "", err
@@ -94,7 +93,7 @@ func (s *scope) checkRoom(ctx context.Context, m *quorum.Member, kubeVirt *kubev
 }
 
 // setPriorityClass reads nothing for the default class, which does not preempt.
-func (s *scope) setPriorityClass(ctx context.Context, pod *capacity.Pod) error {
+func (s planner) setPriorityClass(ctx context.Context, pod *capacity.Pod) error {
 	name := s.desired[pod.VM].Spec.Template.Spec.PriorityClassName
 	if name == "" {
 		return nil
@@ -121,7 +120,7 @@ func describeShortage(short capacity.Shortage) string {
 }
 
 // checkQuotas is [scope.checkRoom] for the ResourceQuotas. It leaves out those with scopes, which may not count the member.
-func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
+func (s planner) checkQuotas(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (string, error) {
 	launcher := capacity.LauncherOfVM(s.desired[m.Name], kubeVirt)
 	growth := func() capacity.Amounts {
 		return launcher.Resources().Usage().Plus(-1, presentLauncher(m, kubeVirt, launcher.Quotas).Resources().Usage())
@@ -135,7 +134,7 @@ func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, kubeVirt *kub
 	}
 	launcher.Quotas = quotas.Items
 	needed := growth()
-	for _, other := range s.group.Members {
+	for _, other := range s.Group.Members {
 		if isStopped(other) { // the quotas do not count it yet
 			needed = needed.Plus(1, presentLauncher(other, kubeVirt, quotas.Items).Resources().Usage())
 		}
@@ -143,7 +142,7 @@ func (s *scope) checkQuotas(ctx context.Context, m *quorum.Member, kubeVirt *kub
 	for i := range quotas.Items {
 		q := &quotas.Items[i]
 		if lacks := capacity.QuotaLacks(q, needed, nil); lacks != nil && !capacity.IsScopedQuota(q) {
-			s.requeueIn(roomRecheck)
+			s.RequeueIn(roomRecheck)
 			return "ResourceQuota " + q.Name + " lacks " + strings.Join(lacks, ", ") + "; raise the quota or correct the spec", nil
 		}
 	}

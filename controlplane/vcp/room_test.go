@@ -228,8 +228,8 @@ func TestTwoRolloutsDoNotCountOnTheSameRoom(t *testing.T) {
 			s.addNeighbour(func(plane *v1alpha1.VirtualizedControlPlane) { grow(&plane.Spec) })
 			key, before := client.ObjectKey{Namespace: "foreign", Name: "prod-0"}, &kubevirtv1.VirtualMachine{}
 			require.NoError(t, s.client.Get(t.Context(), key, before))
-			for i := 0; i < 5 && s.evicted == ""; i++ {
-				_, err := s.reconciler.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "foreign", Name: "prod"}})
+			for i := 0; i < 8 && s.evicted == ""; i++ {
+				_, err := s.reconciler.reconcileAll(t.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "foreign", Name: "prod"}})
 				require.NoError(t, err)
 			}
 			require.Equal(t, "prod-0", s.evicted)

@@ -40,8 +40,8 @@ type admission struct {
 }
 
 // admit may hold a rollout on an earlier list of the pods, but lets it go on only on a new one.
-func (s *scope) admit(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
-	ledger := &s.room
+func (s planner) admit(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
+	ledger := &s.reconciler.room
 	ledger.mu.Lock()
 	defer ledger.mu.Unlock()
 	maps.DeleteFunc(ledger.admitted, func(_ capacity.Member, a admission) bool { return s.Now().Sub(a.at) > admissionTTL })
@@ -49,9 +49,8 @@ func (s *scope) admit(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeV
 	if earlier, isAdmitted := ledger.admitted[r.next.Member]; isAdmitted && earlier.revision == revision {
 		return capacity.Shortage{}, nil
 	}
-	progressing := s.previousCondition(v1alpha1.Progressing)
-	isWaiting := progressing.Reason == v1alpha1.ReasonInsufficientCapacity && progressing.ObservedGeneration == s.Plane.Generation
-	if isWaiting && s.now.Sub(ledger.readAt) < roomRecheck {
+	isWaiting := s.last.State == restarting && s.Plane.Status.ObservedGeneration == s.Plane.Generation
+	if isWaiting && s.At.Sub(ledger.readAt) < roomRecheck {
 		if short, err := s.shortage(ctx, r, kubeVirt); short.Exists() || err != nil {
 			return short, err
 		}
@@ -67,30 +66,30 @@ func (s *scope) admit(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeV
 }
 
 // listPods does nothing if they have been listed since this reconcile began.
-func (s *scope) listPods(ctx context.Context) error {
-	if !s.room.readAt.Before(s.now) {
+func (s planner) listPods(ctx context.Context) error {
+	if !s.reconciler.room.readAt.Before(s.At) {
 		return nil
 	}
 	started := s.Now()
 	cluster, err := hosting.ReadCapacity(ctx, s.Live, s.Client)
 	if err == nil {
-		s.room.cluster, s.room.readAt = cluster, started
+		s.reconciler.room.cluster, s.reconciler.room.readAt = cluster, started
 	}
 	return err
 }
 
 // shortage judges by the last list of the pods. If something is short, it asks for a reconcile when that list expires.
-func (s *scope) shortage(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
+func (s planner) shortage(ctx context.Context, r restart, kubeVirt *kubevirtv1.KubeVirt) (capacity.Shortage, error) {
 	others, err := s.competitors(ctx, r, kubeVirt)
 	if err != nil {
 		return capacity.Shortage{}, err
 	}
-	short := s.room.cluster.Admit([]*capacity.Pod{r.podIn(s.room.cluster)}, others)
-	if r.addsNetworkDevice && !s.room.cluster.RequestsNetworkDevices(kubeVirt) {
+	short := s.reconciler.room.cluster.Admit([]*capacity.Pod{r.podIn(s.reconciler.room.cluster)}, others)
+	if r.addsNetworkDevice && !s.reconciler.room.cluster.RequestsNetworkDevices(kubeVirt) {
 		short = capacity.Shortage{Cause: capacity.NoInjector}
 	}
 	if short.Exists() {
-		s.requeueIn(s.room.readAt.Add(roomRecheck).Sub(s.now))
+		s.RequeueIn(s.reconciler.room.readAt.Add(roomRecheck).Sub(s.At))
 	}
 	return short, nil
 }
@@ -104,20 +103,20 @@ func (l *roomLedger) remember(a admission) {
 
 // competitors returns the pods of all other members that are about to look for a node. For a member that is stopped, it adds all
 // others that are. The nodes are empty during a shutdown, but no change may use that to take what they need for their start.
-func (s *scope) competitors(ctx context.Context, self restart, kubeVirt *kubevirtv1.KubeVirt) (pods []*capacity.Pod, err error) {
-	groups, _, err := hosting.Groups(ctx, s.Client, s.now)
+func (s planner) competitors(ctx context.Context, self restart, kubeVirt *kubevirtv1.KubeVirt) (pods []*capacity.Pod, err error) {
+	groups, _, err := hosting.Groups(ctx, s.Client, s.At)
 	for _, g := range groups {
 		for _, m := range g.Members {
 			member := capacity.Member{Plane: g.Key(), VM: m.Name}
 			if member == self.next.Member {
 				continue
 			}
-			a, isAdmitted := s.room.admitted[member]
+			a, isAdmitted := s.reconciler.room.admitted[member]
 			hasRestarted := m.Node != "" && m.VMI.Annotations[markers.Revision] == a.revision
 			if isAdmitted && !hasRestarted {
 				pods = append(pods, a.pod)
 			} else if willLookForNode(m) || self.isStopped && isStopped(m) {
-				pods = append(pods, newRestart(m, m.VM, kubeVirt).podIn(s.room.cluster))
+				pods = append(pods, newRestart(m, m.VM, kubeVirt).podIn(s.reconciler.room.cluster))
 			}
 		}
 	}

@@ -2,6 +2,7 @@ package vcp
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"maps"
@@ -9,6 +10,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -18,6 +20,8 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
@@ -30,7 +34,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/credentials"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -47,6 +53,38 @@ type testEnv struct {
 	events     chan string
 	// evicted names the member whose eviction was last requested.
 	evicted string
+	tracker *countingTracker
+}
+
+// countingTracker counts the writes to a fake cluster.
+type countingTracker struct {
+	clienttesting.ObjectTracker
+	writes atomic.Int32
+}
+
+func (c *countingTracker) Create(r schema.GroupVersionResource, o runtime.Object, namespace string, options ...metav1.CreateOptions) error {
+	c.writes.Add(1)
+	return c.ObjectTracker.Create(r, o, namespace, options...)
+}
+
+func (c *countingTracker) Update(r schema.GroupVersionResource, o runtime.Object, namespace string, options ...metav1.UpdateOptions) error {
+	c.writes.Add(1)
+	return c.ObjectTracker.Update(r, o, namespace, options...)
+}
+
+func (c *countingTracker) Patch(r schema.GroupVersionResource, o runtime.Object, namespace string, options ...metav1.PatchOptions) error {
+	c.writes.Add(1)
+	return c.ObjectTracker.Patch(r, o, namespace, options...)
+}
+
+func (c *countingTracker) Delete(r schema.GroupVersionResource, namespace, name string, options ...metav1.DeleteOptions) error {
+	c.writes.Add(1)
+	return c.ObjectTracker.Delete(r, namespace, name, options...)
+}
+
+func (c *countingTracker) Apply(r schema.GroupVersionResource, o runtime.Object, namespace string, options ...metav1.PatchOptions) error {
+	c.writes.Add(1)
+	return c.ObjectTracker.Apply(r, o, namespace, options...)
 }
 
 func newTestEnv(t *testing.T, edits ...func(*quorum.Objects)) *testEnv {
@@ -76,20 +114,35 @@ func newEmptyTestEnv(t *testing.T, objects ...client.Object) *testEnv {
 	scheme := hosting.Scheme()
 	codecs := serializer.NewCodecFactory(scheme)
 	tracker := clienttesting.NewObjectTracker(scheme, codecs.UniversalDecoder()) // the default one cannot track a VMI's unsigned fields
-	s := &testEnv{T: t, events: make(chan string, 1000)}
-	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(tracker).WithObjects(objects...).WithStatusSubresource(&v1alpha1.VirtualizedControlPlane{}).
+	s := &testEnv{T: t, events: make(chan string, 1000), tracker: &countingTracker{ObjectTracker: tracker}}
+	s.client = fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(s.tracker).WithObjects(objects...).WithStatusSubresource(&v1alpha1.VirtualizedControlPlane{}).
 		WithInterceptorFuncs(interceptor.Funcs{Create: createWithUID, Delete: s.interceptDelete}).Build()
 	core := &restfake.RESTClient{GroupVersion: corev1.SchemeGroupVersion, NegotiatedSerializer: codecs.WithoutConversion()}
 	core.Client = restfake.CreateHTTPClient(func(r *http.Request) (*http.Response, error) {
 		s.evicted = strings.TrimPrefix(path.Base(path.Dir(r.URL.Path)), "launcher-")
 		return &http.Response{StatusCode: http.StatusCreated, Body: io.NopCloser(strings.NewReader(""))}, nil
 	})
-	s.reconciler = &Reconciler{
-		Client: s.client, Live: s.client, Core: core, ServerNamespace: "ours", Recorder: &events.FakeRecorder{Events: s.events},
-		Logger: slog.New(slog.DiscardHandler), Now: func() time.Time { return fixture.Started.Add(30 * time.Minute) },
-		hashCost: bcrypt.MinCost, secrets: idleWatch(),
-	}
+	s.reconciler = newTestReconciler(s.client, fixture.Started.Add(30*time.Minute))
+	s.reconciler.options.Core, s.reconciler.Recorder = core, &events.FakeRecorder{Events: s.events}
 	return s
+}
+
+// newTestReconciler never starts its watch of Secrets, and so polls them.
+func newTestReconciler(c client.Client, now time.Time) *Reconciler {
+	r := New(&managed.Env{
+		Client: c, Live: c, ServerNamespace: "ours", Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler),
+		Now: func() time.Time { return now },
+	}, Options{})
+	r.credentials.HashCost, r.credentials.Secrets = bcrypt.MinCost, credentials.NewSecretWatch(nil, "")
+	return r
+}
+
+// reconcileAll runs each of the three reconcilers once, and returns the rollout's result.
+func (r *Reconciler) reconcileAll(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
+	_, protectionErr := r.protection.Reconcile(ctx, request)
+	_, credentialsErr := r.credentials.Reconcile(ctx, request)
+	result, err := r.Reconcile(ctx, request)
+	return result, errors.Join(protectionErr, credentialsErr, err)
 }
 
 // createWithUID gives a new object a UID, as an API server does.
@@ -113,14 +166,19 @@ func newClaim(name string, uid types.UID) *corev1.PersistentVolumeClaim {
 	return &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: name, UID: uid}}
 }
 
-// settle reconciles until an eviction is requested, or often enough for every other step.
+// settle reconciles until an eviction is requested, or nothing is written any more.
 func (s *testEnv) settle() {
 	s.Helper()
 	s.evicted = ""
-	for i := 0; i < 5 && s.evicted == ""; i++ {
-		_, err := s.reconciler.Reconcile(s.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "cp1", Name: "prod"}})
+	for range 20 {
+		s.tracker.writes.Store(0)
+		_, err := s.reconciler.reconcileAll(s.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "cp1", Name: "prod"}})
 		require.NoError(s, err)
+		if s.evicted != "" || s.tracker.writes.Load() == 0 {
+			return
+		}
 	}
+	require.Fail(s, "the reconcilers do not come to rest")
 }
 
 func fetch[T any, P interface {

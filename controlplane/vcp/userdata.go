@@ -12,15 +12,22 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// userDataCheck caches what is wrong with the members' Secrets, because only generated Secrets are watched. It has none of
+// userData checks the Secrets that the members start with.
+type userData struct{ *scope }
+
+// userDataInterval is how often they are read.
+const userDataInterval = 20 * time.Second
+
+// userDataChecks caches what is wrong with the members' Secrets, because only generated Secrets are watched. It has none of
 // their content.
-type userDataCheck struct {
+type userDataChecks struct {
 	// secrets is by name.
 	secrets map[string]secretCheck
 	until   time.Time
@@ -33,31 +40,31 @@ type secretCheck struct {
 	err error
 }
 
-// checkUserData finds the members that could not start, so that they are not restarted. It fails for the Secrets in the spec.
-func (s *scope) checkUserData(ctx context.Context) (failure error) {
-	if !s.now.Before(s.userData.until) {
-		s.userData = userDataCheck{secrets: map[string]secretCheck{}, until: s.now.Add(rereadAfter)}
+// check finds the members that could not start, so that they are not restarted. It fails for the Secrets in the spec.
+func (s userData) check(ctx context.Context) (failure error) {
+	if !s.At.Before(s.userDataChecks.until) {
+		s.userDataChecks = userDataChecks{secrets: map[string]secretCheck{}, until: s.At.Add(userDataInterval)}
 	}
 	var problems []string
-	for _, m := range s.group.Members {
+	for _, m := range s.Group.Members {
 		s.readUserData(ctx, s.currentUserData(m))
-		check := s.readUserData(ctx, s.specUserData(m))
-		if check.problem != "" {
-			problems = append(problems, m.Name+" cannot start: "+check.problem)
+		found := s.readUserData(ctx, s.specUserData(m))
+		if found.problem != "" {
+			problems = append(problems, m.Name+" cannot start: "+found.problem)
 		}
-		failure = errors.Join(failure, check.err)
+		failure = errors.Join(failure, found.err)
 	}
 	if len(problems) > 0 {
-		failure = errors.Join(failure, provisionError{v1alpha1.ReasonUserDataUnusable, strings.Join(problems, "; ")})
+		failure = errors.Join(failure, managed.Fail(v1alpha1.ReasonUserDataUnusable, strings.Join(problems, "; ")))
 	}
-	if len(s.userData.secrets) > 0 {
-		s.requeueIn(s.userData.until.Sub(s.now))
+	if len(s.userDataChecks.secrets) > 0 {
+		s.RequeueIn(s.userDataChecks.until.Sub(s.At))
 	}
 	return failure
 }
 
 // specUserData returns the name of the member's Secret in the spec, or "".
-func (s *scope) specUserData(m *quorum.Member) string {
+func (s userData) specUserData(m *quorum.Member) string {
 	if s.desired[m.Name] == nil {
 		return ""
 	}
@@ -65,25 +72,25 @@ func (s *scope) specUserData(m *quorum.Member) string {
 }
 
 // currentUserData returns the name of the Secret that the member would start with now, or "".
-func (s *scope) currentUserData(m *quorum.Member) string {
+func (s userData) currentUserData(m *quorum.Member) string {
 	if m.VM == nil {
 		return s.specUserData(m)
 	}
 	return vmpolicy.UserDataSecretOf(m.VM)
 }
 
-// userDataProblem returns the next value of that field in the member's status. It stays if the Secret cannot be read.
-func (s *scope) userDataProblem(m *quorum.Member) string {
-	check := s.userData.secrets[s.currentUserData(m)]
+// problemOf returns the next value of that field in the member's status. It stays if the Secret cannot be read.
+func (s userData) problemOf(m *quorum.Member) string {
+	check := s.userDataChecks.secrets[s.currentUserData(m)]
 	if check.err != nil {
-		return s.previousStatus(m.Name).UserDataProblem
+		return s.PreviousStatus(m.Name).UserDataProblem
 	}
 	return check.problem
 }
 
-// checkSpecUserData returns why the member may not start once it has the spec's template.
-func (s *scope) checkSpecUserData(m *quorum.Member) problem.Problem {
-	check := s.userData.secrets[s.specUserData(m)]
+// checkSpec returns why the member may not start once it has the spec's template.
+func (s userData) checkSpec(m *quorum.Member) problem.Problem {
+	check := s.userDataChecks.secrets[s.specUserData(m)]
 	if check == (secretCheck{}) {
 		return problem.None
 	}
@@ -91,20 +98,20 @@ func (s *scope) checkSpecUserData(m *quorum.Member) problem.Problem {
 	return problem.New(problem.SpecUserDataUnusable, detail, "see the Provisioned condition")
 }
 
-func (s *scope) readUserData(ctx context.Context, name string) secretCheck {
-	check, isCached := s.userData.secrets[name]
+func (s userData) readUserData(ctx context.Context, name string) secretCheck {
+	check, isCached := s.userDataChecks.secrets[name]
 	if isCached || name == "" {
 		return check
 	}
 	check.problem, check.err = s.findUserDataProblem(ctx, name)
-	s.userData.secrets[name] = check
-	if retry := s.now.Add(retryAfter); check != (secretCheck{}) && retry.Before(s.userData.until) {
-		s.userData.until = retry
+	s.userDataChecks.secrets[name] = check
+	if retry := s.At.Add(managed.RetryAfter); check != (secretCheck{}) && retry.Before(s.userDataChecks.until) {
+		s.userDataChecks.until = retry
 	}
 	return check
 }
 
-func (s *scope) findUserDataProblem(ctx context.Context, name string) (string, error) {
+func (s userData) findUserDataProblem(ctx context.Context, name string) (string, error) {
 	var secret corev1.Secret
 	switch err := s.Live.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, &secret); {
 	case apierrors.IsNotFound(err):

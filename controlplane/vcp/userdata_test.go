@@ -22,7 +22,7 @@ func useUserData(name string) func(*v1alpha1.VirtualizedControlPlaneSpec) {
 func (s *testEnv) createUserData(name, key string) {
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: name}, Data: map[string][]byte{key: []byte("#cloud-config")}}
 	require.NoError(s, s.client.Create(s.Context(), secret))
-	s.pass(rereadAfter)
+	s.pass(userDataInterval)
 }
 
 func TestRolloutWaitsForTheUserDataInTheSpec(t *testing.T) {
@@ -36,7 +36,7 @@ func TestRolloutWaitsForTheUserDataInTheSpec(t *testing.T) {
 	require.Contains(t, s.requireCondition(v1alpha1.Provisioned, "False", "UserDataUnusable"), "nothing under the key userdata")
 
 	modify(s, "data", func(secret *corev1.Secret) { secret.Data["userdata"] = secret.Data["value"] })
-	s.pass(rereadAfter)
+	s.pass(userDataInterval)
 	require.Equal(t, "prod-0", s.evicted)
 }
 

@@ -1,7 +1,6 @@
 package vcp
 
 import (
-	"log/slog"
 	"testing"
 	"time"
 
@@ -10,7 +9,6 @@ import (
 	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/tools/events"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	cdiv1 "kubevirt.io/containerized-data-importer-api/pkg/apis/core/v1beta1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,15 +40,14 @@ func newVMCluster(t *testing.T, edit func(*quorum.Objects), extra ...client.Obje
 }
 
 // scope starts a reconcile.
-func (c vmCluster) scope() *scope {
+func (c vmCluster) scope() machines {
 	c.Helper()
-	o, err := hosting.Read(c.Context(), c.client, client.ObjectKey{Namespace: "cp1", Name: "prod"})
+	r := newTestReconciler(c.client, fixture.Started.Add(time.Hour))
+	observed, err := r.Observe(c.Context(), client.ObjectKey{Namespace: "cp1", Name: "prod"})
 	require.NoError(c, err)
-	r := &Reconciler{Client: c.client, Live: c.client, Recorder: &events.FakeRecorder{}, Logger: slog.New(slog.DiscardHandler)}
-	s := &scope{Reconciler: r, Objects: o, planeCache: r.cacheFor(o.Plane), now: fixture.Started.Add(time.Hour)}
-	s.group = quorum.Observe(o, s.now)
-	require.NoError(c, s.readVolumes(c.Context()))
-	return s
+	s, err := r.newScope(c.Context(), observed)
+	require.NoError(c, err)
+	return machines{s}
 }
 
 func (c vmCluster) vm(name string) *kubevirtv1.VirtualMachine {
@@ -74,12 +71,12 @@ func memberPriorityClass() client.Object {
 func TestDefaultsReachAMemberAtCreationUpdateOrRestart(t *testing.T) {
 	c := newVMCluster(t, withoutDisks, memberPriorityClass())
 	before := c.vm("prod-0").Spec
-	require.NoError(t, c.scope().reconcileVMs(t.Context()))
+	require.NoError(t, c.scope().reconcile(t.Context()))
 	require.Equal(t, before, c.vm("prod-0").Spec, "an upgrade changes no VM")
 
 	for _, want := range []bool{true, false} {
 		s := c.scope()
-		changed, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+		changed, err := s.applyDefaults(t.Context(), s.Group.Member("prod-0"))
 		require.NoError(t, err)
 		require.Equal(t, want, changed)
 	}
@@ -87,7 +84,7 @@ func TestDefaultsReachAMemberAtCreationUpdateOrRestart(t *testing.T) {
 	require.NoError(t, c.scope().createVM(t.Context(), "prod-1"))
 	require.NoError(t, hosting.Change(t.Context(), c.client, c.scope().Plane, func(p *v1alpha1.VirtualizedControlPlane) { p.Spec.CPU++ }))
 	s := c.scope()
-	require.NoError(t, s.updateVM(t.Context(), s.group.Member("prod-2")))
+	require.NoError(t, s.updateVM(t.Context(), s.Group.Member("prod-2")))
 	for _, name := range []string{"prod-0", "prod-1", "prod-2"} {
 		spec := c.vm(name).Spec.Template.Spec
 		require.Equal(t, markers.MemberPriorityClass, spec.PriorityClassName, name)
@@ -101,7 +98,7 @@ func TestMissingPriorityClassIsNotUsed(t *testing.T) {
 		o.VMs[0].Spec.Template.Spec.PriorityClassName = markers.MemberPriorityClass
 	})
 	s := c.scope()
-	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+	_, err := s.applyDefaults(t.Context(), s.Group.Member("prod-0"))
 	require.NoError(t, err)
 	require.Empty(t, c.vm("prod-0").Spec.Template.Spec.PriorityClassName)
 }
@@ -110,13 +107,13 @@ func TestPausedControlPlaneKeepsDriftAndCreatesNoDisks(t *testing.T) {
 	for paused, want := range map[bool]struct{ cores, disks int }{true: {1, 0}, false: {8, 3}} {
 		c := newVMCluster(t, func(o *quorum.Objects) {
 			withoutDisks(o)
-			o.Plane.Spec.Paused, o.Plane.Spec.BMC.ResetProtection, o.VMs[0].Spec.Template.Spec.Domain.CPU.Cores = paused, "Refuse", 1
+			o.Plane.Spec.Paused, o.VMs[0].Spec.Template.Spec.Domain.CPU.Cores = paused, 1
 		})
-		require.NoError(t, c.scope().reconcileVMs(t.Context()))
-		require.NoError(t, c.scope().reconcileVolumes(t.Context()))
+		require.NoError(t, c.scope().reconcile(t.Context()))
+		_, err := c.scope().provisioner().Reconcile(t.Context())
+		require.NoError(t, err)
 		require.EqualValues(t, want.cores, c.vm("prod-0").Spec.Template.Spec.Domain.CPU.Cores)
 		require.Len(t, c.dataVolumes(), want.disks)
-		require.Equal(t, "Refuse", c.vm("prod-0").Annotations[markers.ResetProtection])
 	}
 }
 
@@ -139,7 +136,7 @@ func TestNothingIsCreatedBesideAnUnmanagedControlPlane(t *testing.T) {
 	c := newVMCluster(t, func(o *quorum.Objects) { o.VMs = nil }, clone())
 	require.ErrorContains(t, c.scope().createVM(t.Context(), "prod-0"), "kubevirt-redfish adopt -n cp1 prod master-0")
 	require.Empty(t, c.dataVolumes())
-	require.NoError(t, newVMCluster(t, func(*quorum.Objects) {}, clone()).scope().adoptionError(), "a stray clone stops nothing")
+	require.NoError(t, newVMCluster(t, func(*quorum.Objects) {}, clone()).scope().AdoptionError(), "a stray clone stops nothing")
 }
 
 // unmanaged turns the fixture's members into VMs that consent to their adoption.
@@ -164,8 +161,8 @@ func TestAdoptionTakesAllVMsOrNone(t *testing.T) {
 		"paused":                    func(o *quorum.Objects) { o.Plane.Spec.Paused = true },
 	} {
 		c := newVMCluster(t, func(o *quorum.Objects) { unmanaged(o); edit(o) })
-		_ = c.scope().reconcileVMs(t.Context())
-		require.ErrorContains(t, c.scope().adoptionError(), "to adopt them, run", name)
+		_ = c.scope().reconcile(t.Context())
+		require.ErrorContains(t, c.scope().AdoptionError(), "to adopt them, run", name)
 	}
 }
 
@@ -173,12 +170,12 @@ func TestAdoptedTemplateChangesOnlyBeforeARestart(t *testing.T) {
 	c := newVMCluster(t, unmanaged)
 	before := c.vm("prod-0").Spec
 	for range 2 {
-		require.NoError(t, c.scope().reconcileVMs(t.Context()))
+		require.NoError(t, c.scope().reconcile(t.Context()))
 	}
 	s := c.scope()
-	require.Equal(t, 3, s.group.Count(s.Controls))
+	require.Equal(t, 3, s.Group.Count(s.Controls))
 	require.Equal(t, before, c.vm("prod-0").Spec)
-	_, err := s.applyDefaults(t.Context(), s.group.Member("prod-0"))
+	_, err := s.applyDefaults(t.Context(), s.Group.Member("prod-0"))
 	require.NoError(t, err)
 	require.Equal(t, kubevirtv1.EvictionStrategyNone, *c.vm("prod-0").Spec.Template.Spec.EvictionStrategy)
 }
@@ -203,7 +200,7 @@ func TestDefaultsReachAMemberBetweenTwoRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			c := newVMCluster(t, tc.edit, memberPriorityClass())
 			before := c.vm("prod-0")
-			require.NoError(t, c.scope().reconcileVMs(t.Context()))
+			require.NoError(t, c.scope().reconcile(t.Context()))
 			after := c.vm("prod-0")
 			require.Equal(t, tc.written, after.Spec.Template.Spec.PriorityClassName == markers.MemberPriorityClass)
 			require.Equal(t, tc.written, len(after.Spec.Template.Spec.Tolerations) == 2)
@@ -217,17 +214,17 @@ func TestStoppedMemberCostsNoCallsOnceItHasTheDefaults(t *testing.T) {
 	for _, classes := range [][]client.Object{nil, {memberPriorityClass()}} {
 		c := newVMCluster(t, func(*quorum.Objects) {}, classes...)
 		first := c.scope()
-		require.NoError(t, first.reconcileVMs(t.Context()))
+		require.NoError(t, first.reconcile(t.Context()))
 		require.NoError(t, c.client.Delete(t.Context(), &first.VMIs[0]))
 		stopped := c.scope()
 		stopped.planeCache = first.planeCache
-		require.NoError(t, stopped.reconcileVMs(t.Context()))
+		require.NoError(t, stopped.reconcile(t.Context()))
 		require.Len(t, c.vm("prod-0").Spec.Template.Spec.Tolerations, 2, "the VM itself had not changed")
 
 		idle := c.scope()
 		idle.planeCache = first.planeCache
 		idle.Client, idle.Live = nil, nil // any call panics
-		require.NoError(t, idle.reconcileVMs(t.Context()))
+		require.NoError(t, idle.reconcile(t.Context()))
 	}
 }
 
@@ -236,6 +233,6 @@ func TestMemoryAboveTheLimitRestartsNoMemberAndBlocksNoDrain(t *testing.T) {
 		o.Plane.Spec.Template = &runtime.RawExtension{Raw: []byte(`{"spec": {"domain": {"resources": {"limits": {"memory": "2Gi"}}}}}`)}
 	}).scope()
 	require.ErrorContains(t, s.invalid, "memory limit")
-	require.Zero(t, s.newRollout().nextChange())
-	require.True(t, s.group.DisruptionAllowed())
+	require.Zero(t, planner(s).newRollout().nextChange())
+	require.True(t, s.Group.DisruptionAllowed())
 }

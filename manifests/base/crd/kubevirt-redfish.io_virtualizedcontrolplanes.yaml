@@ -1829,6 +1829,32 @@ spec:
                   and Flux do not take a new one for ready.
                 format: int64
                 type: integer
+              quorum:
+                description: Quorum is what was last known about etcd's quorum, as
+                  the reason of Available says it.
+                type: string
+              rollout:
+                description: Rollout is what the controller remembers between two
+                  steps of a change. Programs should read the conditions instead.
+                properties:
+                  importFailed:
+                    description: ImportFailed is true while CDI fails to populate
+                      a disk.
+                    type: boolean
+                  memberDrained:
+                    description: MemberDrained is true while a drain explains why
+                      a member is down, and until that member has recovered.
+                    type: boolean
+                  settled:
+                    description: Settled is true if the controller had done what the
+                      spec asks. What happens to the members after that is no change.
+                    type: boolean
+                  state:
+                    description: RolloutState is Idle, Busy or Restarting.
+                    type: string
+                required:
+                - state
+                type: object
               startingSince:
                 description: StartingSince is when the stopped control plane was powered
                   on. It is set while Available has the reason Starting.

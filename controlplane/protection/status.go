@@ -1,0 +1,103 @@
+package protection
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/disks"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+)
+
+// MaxAddresses limits guest-controlled data in the status. It applies to each interface.
+const MaxAddresses = 16
+
+// IsRecorded reports whether the stored status shows the members as they are now. The rollout waits for that, because its steps
+// destroy evidence: a member that is restarted before its first health was recorded would not count as installed.
+func IsRecorded(inventory *disks.Inventory) bool {
+	s := scope{inventory}
+	return equality.Semantic.DeepEqual(s.memberStatuses(), s.Plane.Status.Members)
+}
+
+// updateStatus writes the fields about the members, and then records their transitions.
+func (s scope) updateStatus(ctx context.Context) error {
+	status := s.Plane.Status
+	status.Members = s.memberStatuses()
+	status.HealthyMembers = int32(s.Group.Count((*quorum.Member).Healthy)) //nolint:gosec // a control plane has few members
+	status.Quorum = string(s.Group.State())
+	status.StartingSince = managed.APITime(s.Group.StartingSince())
+	status.DisruptionsAllowed = 0
+	if s.Group.DisruptionAllowed() {
+		status.DisruptionsAllowed = 1
+	}
+	isWritten, err := s.UpdateStatus(ctx, &status)
+	if isWritten {
+		s.recordTransitions()
+	}
+	return err
+}
+
+func (s scope) memberStatuses() []v1alpha1.MemberStatus {
+	all := make([]v1alpha1.MemberStatus, len(s.Group.Members))
+	for i, m := range s.Group.Members {
+		all[i] = s.memberStatus(m)
+	}
+	return all
+}
+
+func (s scope) memberStatus(m *quorum.Member) v1alpha1.MemberStatus {
+	previous := s.PreviousStatus(m.Name)
+	status := v1alpha1.MemberStatus{
+		Name: m.Name, Phase: m.Phase, Cause: string(m.Cause()), Message: m.HealthProblem.String(),
+		Host: m.Node, Instance: m.VMIUID, Addresses: addressesOf(m), GuestAgent: m.Agent, Agentless: m.Agentless, Installed: m.Installed,
+		ReadySince: managed.APITime(m.Ready), InstallingSince: managed.APITime(m.InstallingSince), LastDisruption: previous.LastDisruption,
+		TransitSince: managed.APITime(m.TransitSince), HungSince: managed.APITime(m.HungSince),
+
+		// The rollout writes these. The member's unattended restart is forgotten when it is replaced.
+		KnownAddresses: previous.KnownAddresses, RestartedInstance: m.Evidence.Previous.RestartedInstance,
+		UserDataProblem: previous.UserDataProblem, BMCAddress: previous.BMCAddress, BMCSecretName: previous.BMCSecretName,
+	}
+	if previous.Phase == v1alpha1.MemberHealthy && (!m.Healthy() || previous.Instance != m.VMIUID) {
+		status.LastDisruption = managed.APITime(s.At)
+	}
+	if s.Controls(m) {
+		if nics := m.VM.Spec.Template.Spec.Domain.Devices.Interfaces; len(nics) > 0 {
+			status.MACAddress = nics[0].MacAddress
+		}
+	}
+	m.Evidence.Remember(&status, m.VM)
+	status.Disks = slices.DeleteFunc(slices.Clone(status.Disks), func(d v1alpha1.MemberDisk) bool { return s.IsDiscarded(m, d.Name) })
+	return status
+}
+
+func addressesOf(m *quorum.Member) (all []string) {
+	if m.VMIUID == "" {
+		return nil
+	}
+	for _, nic := range m.VMI.Status.Interfaces {
+		if nic.Name != "" { // unnamed interfaces are internal to the guest
+			all = append(all, nic.IPs[:min(len(nic.IPs), MaxAddresses)]...)
+		}
+	}
+	return all
+}
+
+var warningPhases = []v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}
+
+func (s scope) recordTransitions() {
+	for _, m := range s.Group.Members {
+		if s.PreviousStatus(m.Name).Phase == m.Phase {
+			continue
+		}
+		kind := corev1.EventTypeNormal
+		if slices.Contains(warningPhases, m.Phase) {
+			kind = corev1.EventTypeWarning
+		}
+		s.RecordEvent(kind, m.Phase.Reason(), s.Group.Describe(m, time.Time{}))
+	}
+}
