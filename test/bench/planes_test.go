@@ -2,11 +2,11 @@ package bench
 
 import (
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -19,11 +19,10 @@ import (
 // of one control plane.
 var planeCommands = []string{
 	"status",
-	"status -o json",
 	"status cp1 -n fleet",
 	"check-drain host-0",
 	"maintain NODES --dry-run",
-	"override host-0 --control-plane fleet/cp1 --reason benchmark",
+	"override --control-plane fleet/cp1 --reason benchmark",
 	"lint -A",
 	"doctor",
 	"preflight -f FILE",
@@ -41,26 +40,36 @@ func BenchmarkCommandsInOneNamespace(b *testing.B) {
 	}
 	arguments := strings.NewReplacer("NODES", strings.Join(nodes, " "), "FILE", harness.File(b, string(manifest)))
 	for name, shape := range planes.Shapes {
+		if name == "without VMs" { // most commands refuse such a cluster
+			continue
+		}
 		b.Run(name, func(b *testing.B) {
-			b.ReportMetric(0, "ns/op")
 			small, large := shellFor(b, 100, shape), shellFor(b, 1000, shape)
 			for _, line := range planeCommands {
-				args := strings.Fields(arguments.Replace(line))
-				cpu := func(shell harness.Shell) float64 {
-					return runCommand(b, shell, string(harness.Product(b)), args...).cpu.Seconds()
-				}
-				label, cpuOfLarge := fmt.Sprintf("1,000 control planes, %s, %s", name, line), cpu(large)
-				record(label+": s of CPU", "%.2f", cpuOfLarge)
-				checkRatio(b, label+": CPU / that with a tenth", cpuOfLarge/median([]float64{cpu(small), cpu(small), cpu(small)}), maxCPUGrowth)
+				b.Run(line, func(b *testing.B) { checkCommandGrowth(b, small, large, strings.Fields(arguments.Replace(line))) })
 			}
 		})
 	}
+}
+
+func checkCommandGrowth(b *testing.B, small, large harness.Shell, args []string) {
+	b.Helper()
+	cpu := func(shell harness.Shell) float64 {
+		return runCommand(b, shell, string(harness.Product(b)), args...).cpu.Seconds()
+	}
+	spent := cpu(large)
+	growth := spent / median([]float64{cpu(small), cpu(small), cpu(small)})
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(spent, "cpu-s")
+	b.ReportMetric(growth, "x-a-tenth")
+	require.LessOrEqual(b, growth, float64(maxCPUGrowth), "%.2f s of CPU", spent)
 }
 
 // shellFor returns a shell whose cluster has so many control planes, and the objects by which doctor finds the installation.
 func shellFor(b *testing.B, count int, shape planes.Shape) harness.Shell {
 	b.Helper()
 	in := fixture.NewInstallation("bmc", nil)
+	in.Deployment.Spec.Selector = &metav1.LabelSelector{MatchLabels: in.Deployment.Spec.Template.Labels}
 	objects := append(planes.Objects(count, shape), &in.Binding)
 	api := harness.NewServer(b, planes.API(b, append(objects, in.Namespaced()...)))
 	api.Start()

@@ -93,9 +93,9 @@ func ControlPlane(n int) *quorum.Objects {
 	utilruntime.Must(json.Unmarshal([]byte(renamed), o))
 	for i := range o.VMs {
 		vm := &o.VMs[i]
-		mac := fmt.Sprintf("02:00:00:%02x:%02x:%02x", n>>8, n&0xff, i)
-		vm.Spec.Template.Spec.Domain.Devices.Interfaces[0].MacAddress = mac
-		o.VMIs[i].Spec.Domain.Devices.Interfaces[0].MacAddress = mac
+		own, err := vmpolicy.Machine(o.Plane, i, vmpolicy.Capabilities{EmptyTray: true}) // its identity follows from its name
+		utilruntime.Must(err)
+		vm.Annotations, vm.Spec, o.VMIs[i].Spec = own.Annotations, own.Spec, *own.Spec.Template.Spec.DeepCopy()
 		o.VMIs[i].OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(vm, kubevirtv1.VirtualMachineGroupVersionKind)}
 		o.Claims[vmpolicy.RootClaim(vm)].Labels = map[string]string{markers.Cluster: o.Name, markers.Member: vm.Name}
 	}

@@ -4,12 +4,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/fields"
@@ -28,8 +31,7 @@ type served struct {
 	encoded json.RawMessage
 }
 
-// API returns an API server for commands. It has only the kinds of the objects, and those that commands assume without
-// discovery. A list has one page. It allows everything and accepts every write, but stores nothing.
+// API returns an API server for commands. A list has one page. It allows everything and accepts every write, but stores nothing.
 func API(t testing.TB, objects []client.Object) http.Handler {
 	t.Helper()
 	scheme := hosting.Scheme()
@@ -38,6 +40,7 @@ func API(t testing.TB, objects []client.Object) http.Handler {
 		kind, err := apiutil.GVKForObject(o, scheme)
 		require.NoError(t, err)
 		o.GetObjectKind().SetGroupVersionKind(kind)
+		o.SetResourceVersion("1")
 		s := served{labels: o.GetLabels(), fields: fields.Set{"metadata.namespace": o.GetNamespace(), "metadata.name": o.GetName()}}
 		if pod, isPod := o.(*corev1.Pod); isPod {
 			s.fields["spec.nodeName"] = pod.Spec.NodeName
@@ -47,20 +50,26 @@ func API(t testing.TB, objects []client.Object) http.Handler {
 		byKind[kind] = append(byKind[kind], s)
 	}
 	mux := http.NewServeMux()
-	serveDiscovery(mux, byKind)
+	resources := map[schema.GroupVersion][]metav1.APIResource{}
 	for kind := range scheme.AllKnownTypes() {
-		if scheme.Recognizes(kind.GroupVersion().WithKind(kind.Kind + "List")) {
-			serveKind(mux, kind, byKind[kind])
+		version, all := kind.GroupVersion(), byKind[kind]
+		if scheme.Recognizes(version.WithKind(kind.Kind+"List")) || strings.HasSuffix(kind.Kind, "Review") {
+			serveKind(mux, kind, all)
+			isNamespaced := len(all) > 0 && all[0].fields["metadata.namespace"] != ""
+			resources[version] = append(resources[version], metav1.APIResource{Name: pluralOf(kind), Kind: kind.Kind, Namespaced: isNamespaced})
 		}
 	}
+	serveDiscovery(mux, resources)
 	mux.HandleFunc("POST /apis/authorization.k8s.io/v1/", func(w http.ResponseWriter, _ *http.Request) {
 		respond(w, json.RawMessage(`{"status": {"allowed": true}}`))
 	})
-	mux.HandleFunc("POST /", func(w http.ResponseWriter, r *http.Request) {
-		body, _ := io.ReadAll(r.Body)
-		w.Header().Set("Content-Type", r.Header.Get("Content-Type"))
-		_, _ = w.Write(body)
-	})
+	for _, method := range []string{http.MethodPost, http.MethodPut} {
+		mux.HandleFunc(method+" /", func(w http.ResponseWriter, r *http.Request) {
+			body, _ := io.ReadAll(r.Body)
+			w.Header().Set("Content-Type", r.Header.Get("Content-Type"))
+			_, _ = w.Write(body)
+		})
+	}
 	mux.HandleFunc("/", http.NotFound)
 	return mux
 }
@@ -77,22 +86,16 @@ func pluralOf(kind schema.GroupVersionKind) string {
 	return plural.Resource
 }
 
-func serveDiscovery(mux *http.ServeMux, byKind map[schema.GroupVersionKind][]served) {
-	resources := map[schema.GroupVersion][]metav1.APIResource{}
-	for kind, all := range byKind {
-		resource := metav1.APIResource{Name: pluralOf(kind), Kind: kind.Kind, Namespaced: all[0].fields["metadata.namespace"] != ""}
-		resources[kind.GroupVersion()] = append(resources[kind.GroupVersion()], resource)
-	}
+func serveDiscovery(mux *http.ServeMux, resources map[schema.GroupVersion][]metav1.APIResource) {
 	documents := map[string]any{"/api": metav1.APIVersions{Versions: []string{"v1"}}}
-	var groups metav1.APIGroupList
+	groups := map[string]metav1.APIGroup{}
 	for version, all := range resources {
 		documents[pathOf(version)] = metav1.APIResourceList{GroupVersion: version.String(), APIResources: all}
-		if version.Group != "" {
-			only := metav1.GroupVersionForDiscovery{GroupVersion: version.String(), Version: version.Version}
-			groups.Groups = append(groups.Groups, metav1.APIGroup{Name: version.Group, Versions: []metav1.GroupVersionForDiscovery{only}})
-		}
+		listed := metav1.GroupVersionForDiscovery{GroupVersion: version.String(), Version: version.Version}
+		groups[version.Group] = metav1.APIGroup{Name: version.Group, Versions: append(groups[version.Group].Versions, listed)}
 	}
-	documents["/apis"] = groups
+	delete(groups, "")
+	documents["/apis"] = metav1.APIGroupList{Groups: slices.Collect(maps.Values(groups))}
 	for path, document := range documents {
 		mux.HandleFunc("GET "+path, func(w http.ResponseWriter, _ *http.Request) { respond(w, document) })
 	}
@@ -110,7 +113,9 @@ func serveKind(mux *http.ServeMux, kind schema.GroupVersionKind, all []served) {
 		}
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(http.StatusNotFound)
-		_, _ = fmt.Fprint(w, `{"apiVersion": "v1", "kind": "Status", "status": "Failure", "reason": "NotFound", "code": 404}`)
+		status := apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: pluralOf(kind)}, r.PathValue("name")).Status()
+		status.APIVersion, status.Kind = "v1", "Status"
+		respond(w, status)
 	}
 	for _, scope := range []string{"/", "/namespaces/{namespace}/"} {
 		path := pathOf(kind.GroupVersion()) + scope + pluralOf(kind)
