@@ -189,7 +189,7 @@ func hintFor(store toolscache.Indexer, o *client.ListOptions, options []client.L
 	return nil
 }
 
-// storeOf waits until the informer has synced. It returns nil for a kind without indexes, and before the cache has started.
+// storeOf waits until the informer has synced. It returns nil for a kind without hints, and before the cache has started.
 func (c *indexedCache) storeOf(ctx context.Context, list client.ObjectList) (toolscache.Indexer, error) {
 	kind := indexedKindOf(list)
 	if kind == nil {
@@ -216,6 +216,8 @@ func indexedKindOf(list client.ObjectList) client.Object {
 		return &cdiv1.DataVolume{}
 	case *policyv1.PodDisruptionBudgetList:
 		return &policyv1.PodDisruptionBudget{}
+	case *corev1.NodeList:
+		return &corev1.Node{}
 	default:
 		return nil
 	}

@@ -51,6 +51,7 @@ func TestReadListsNoMoreBesideMoreControlPlanes(t *testing.T) {
 				reader := &countingReader{Reader: fleet.Cache(t, fleet.Objects(planes, shape))}
 				objects, err := hosting.Read(t.Context(), reader, keyOf(1))
 				require.NoError(t, err)
+				require.Len(t, objects.Nodes, fleet.Nodes)
 				count := reader.objects
 				groups, _, err := hosting.Groups(t.Context(), reader, afterStart)
 				require.NoError(t, err)

@@ -44,7 +44,7 @@ func readPDBs(ctx context.Context, r client.Reader, o *quorum.Objects) error {
 	mayConcern := hint(func(c *indexedCache, store toolscache.Indexer) ([]any, error) {
 		before := c.pdbChanges.Load()
 		found, err := findIn(store, bySelector, keysToLookUp(o.Namespace, store.ListIndexFuncValues(byShape), selected))
-		if named, exists, _ := store.GetByKey(inNamespace(o.Namespace, o.Name)); exists {
+		if named, exists, _ := store.GetByKey(inNamespace(o.Namespace, o.Name)); exists && !slices.Contains(found, named) {
 			found = append(found, named)
 		}
 		if c.pdbChanges.Load() != before { // a PDB may have moved to a key that had already been looked up
@@ -56,7 +56,9 @@ func readPDBs(ctx context.Context, r client.Reader, o *quorum.Objects) error {
 	if err := list(ctx, r, &pdbs, client.InNamespace(o.Namespace), mayConcern); err != nil {
 		return err
 	}
-	o.PDBs = indexPDBs(pdbs.Items).find(client.ObjectKey{Namespace: o.Namespace, Name: o.Name}, selected)
+	if o.PDBs = pdbs.Items; len(o.PDBs) > 1 { // the reader may have ignored the hint
+		o.PDBs = indexPDBs(o.PDBs).find(client.ObjectKey{Namespace: o.Namespace, Name: o.Name}, selected)
+	}
 	return nil
 }
 
@@ -73,7 +75,7 @@ func indexPDBs(all []policyv1.PodDisruptionBudget) pdbIndex {
 	for i := range all {
 		pdb := &all[i]
 		name := client.ObjectKeyFromObject(pdb)
-		if index.byName[name] != nil {
+		if index.byName[name] != nil { // the cache has found it under two keys
 			continue
 		}
 		index.byName[name] = pdb

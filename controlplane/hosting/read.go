@@ -12,6 +12,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
+	toolscache "k8s.io/client-go/tools/cache"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -21,13 +22,23 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/parallel"
 )
 
-// Nodes reads all nodes.
+// Nodes reads all nodes. They are read-only, but the map is the caller's.
 func Nodes(ctx context.Context, r client.Reader) (quorum.Nodes, error) {
+	hosts := quorum.Nodes{}
+	// A list holds a copy of each node, and every reconcile reads them all. So the cache hands them over beside an empty list.
+	uncopied := hint(func(_ *indexedCache, store toolscache.Indexer) ([]any, error) {
+		cached := store.List()
+		hosts = make(quorum.Nodes, len(cached))
+		for _, o := range cached {
+			node := o.(*corev1.Node)
+			hosts[node.Name] = node
+		}
+		return nil, nil
+	})
 	var nodes corev1.NodeList
-	if err := r.List(ctx, &nodes, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.List(ctx, &nodes, uncopied, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, fmt.Errorf("failed to list nodes: %w", err)
 	}
-	hosts := make(quorum.Nodes, len(nodes.Items))
 	for i := range nodes.Items {
 		hosts[nodes.Items[i].Name] = &nodes.Items[i]
 	}

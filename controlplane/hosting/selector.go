@@ -57,7 +57,7 @@ func (t terms) indexKeys(namespace string) []string {
 		var longer []string
 		for _, prefix := range all {
 			for _, value := range t[key] {
-				longer = append(longer, withTerm(prefix, key, value))
+				longer = append(longer, string(appendTerm([]byte(prefix), key, value)))
 			}
 		}
 		all = longer
@@ -65,28 +65,33 @@ func (t terms) indexKeys(namespace string) []string {
 	return all
 }
 
-func withTerm(prefix, key, value string) string { return prefix + key + "=" + value + "," }
+func appendTerm(indexKey []byte, key, value string) []byte {
+	indexKey = append(append(indexKey, key...), '=')
+	return append(append(indexKey, value...), ',')
+}
 
-// indexKey returns the key of the selectors of this shape that may match the labels. There is none if a label is missing.
-func (s shape) indexKey(namespace string, set labels.Set) (indexKey string, found bool) {
+// appendTerms completes the key of the selectors of this shape that may match the labels. It returns nil if a label is missing.
+func (s shape) appendTerms(indexKey []byte, set labels.Set) []byte {
 	for rest := string(s); rest != ""; {
 		var key string
 		key, rest, _ = strings.Cut(rest, ",")
 		value, found := set[key]
 		if !found {
-			return "", false
+			return nil
 		}
-		indexKey = withTerm(indexKey, key, value)
+		indexKey = appendTerm(indexKey, key, value)
 	}
-	return inNamespace(namespace, indexKey), true
+	return indexKey
 }
 
 // keysToLookUp returns the index keys of all selectors that have one of the shapes and may match one of the sets.
 func keysToLookUp(namespace string, shapes []string, sets []labels.Set) (keys []string) {
+	prefix := append(make([]byte, 0, 256), inNamespace(namespace, "")...) // most keys are the same, so they share a buffer
 	for _, s := range shapes {
 		for _, set := range sets {
-			if key, found := shape(s).indexKey(namespace, set); found && !slices.Contains(keys, key) {
-				keys = append(keys, key)
+			key := shape(s).appendTerms(prefix, set)
+			if key != nil && !slices.ContainsFunc(keys, func(known string) bool { return known == string(key) }) {
+				keys = append(keys, string(key))
 			}
 		}
 	}

@@ -136,6 +136,7 @@ func (r *reconciler) readFacts(ctx context.Context, s *snapshot, plane *v1alpha1
 		return nil, err
 	}
 	f := newFacts(s.cluster, plane)
+	putTogether(f)
 	return f, f.complete(ctx, Source{Reader: r.live, Resolve: r.resolve}, n)
 }
 

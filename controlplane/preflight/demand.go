@@ -35,7 +35,7 @@ type demand struct {
 func (f *Facts) demand() demand {
 	storage := f.cluster.storage()
 	var steady, passing capacity.Amounts
-	for _, each := range append([]*Facts{f}, f.together...) {
+	for _, each := range f.together.all {
 		if each.plane.Namespace != f.plane.Namespace || each.invalid != nil {
 			continue
 		}

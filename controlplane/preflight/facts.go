@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
@@ -30,8 +29,8 @@ type Facts struct {
 	// replacement is nil unless one member gets a new VM. That member is then the first.
 	replacement *replacement
 	unread      map[kind]string
-	// together has the other control planes that are checked with this one.
-	together []*Facts
+	// together includes this control plane.
+	together *together
 
 	namespace *namespace
 	// pods and vms have the control plane's label.
@@ -111,9 +110,7 @@ func readShared(ctx context.Context, reader client.Reader, planes ...*v1alpha1.V
 		}
 		all[i] = newFacts(c, plane)
 	}
-	for i, f := range all {
-		f.together = slices.Concat(all[:i], all[i+1:])
-	}
+	putTogether(all...)
 	return all, nil
 }
 

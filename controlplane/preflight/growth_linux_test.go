@@ -14,7 +14,7 @@ import (
 
 // BenchmarkPreflightOfTenTimesTheSpecs changes the spec of all control planes in a namespace at once, and checks each.
 func BenchmarkPreflightOfTenTimesTheSpecs(b *testing.B) {
-	for _, shape := range []string{"healthy", "stopped", "without VMs"} {
+	for _, shape := range []string{"healthy", "PDBs with expressions on other labels"} {
 		b.Run(shape, func(b *testing.B) {
 			fleet.CheckGrowth(b, 100, func(planes int) func() {
 				c := fleet.Client(b, fleet.Objects(planes, fleet.Shapes[shape]))

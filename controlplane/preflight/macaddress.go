@@ -1,6 +1,8 @@
 package preflight
 
 import (
+	"slices"
+
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
@@ -19,16 +21,9 @@ func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
 
 func (f *Facts) checkMACs() (r Report) {
 	own := map[string][]string{}
-	for _, other := range f.together {
-		for _, vm := range other.members {
-			for _, mac := range macsOf(vm) {
-				own[mac] = append(own[mac], "member "+vm.Namespace+"/"+vm.Name)
-			}
-		}
-	}
 	for _, vm := range f.members {
 		for _, mac := range macsOf(vm) {
-			if others := append(f.otherOwners(mac).names(), own[mac]...); len(others) > 0 {
+			if others := slices.Concat(f.otherOwners(mac).names(), f.otherMembersWith(mac), own[mac]); len(others) > 0 {
 				r = append(r, Failed.Because("MAC address %s of %s is already in use.", mac, vm.Name).
 					WithFix("set unused addresses in spec.networks[].macAddresses").withDetail(joinTruncated(others)))
 			}
@@ -36,4 +31,14 @@ func (f *Facts) checkMACs() (r Report) {
 		}
 	}
 	return r.orPassed("The members' MAC addresses are unique.")
+}
+
+// otherMembersWith names the users of a MAC address in the other control planes that are checked.
+func (f *Facts) otherMembersWith(mac string) (names []string) {
+	for _, user := range f.together.macUsers[mac] {
+		if user.facts != f {
+			names = append(names, "member "+user.facts.plane.Namespace+"/"+user.member)
+		}
+	}
+	return names
 }

@@ -65,12 +65,9 @@ func (n *namespace) addClaim(claim *corev1.PersistentVolumeClaim) {
 
 func (n *namespace) addVM(vm *kubevirtv1.VirtualMachine) {
 	vm.ManagedFields = nil
-	kept := &kubevirtv1.VirtualMachine{ObjectMeta: vm.ObjectMeta} // of other VMs, only the name and the owner matter
-	n.vms[vm.Name] = kept
-	if plane := vm.Labels[vmpolicy.ClusterLabel]; plane != "" {
-		*kept = *vm
-		n.vmsOf[plane] = append(n.vmsOf[plane], kept)
-	}
+	n.vms[vm.Name] = vm
+	plane := vm.Labels[vmpolicy.ClusterLabel]
+	n.vmsOf[plane] = append(n.vmsOf[plane], vm)
 }
 
 func (n *namespace) addPod(pod *corev1.Pod) {

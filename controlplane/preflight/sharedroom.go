@@ -14,35 +14,29 @@ import (
 
 // checkSharedRoom returns the zero Result if the members start in any order, also beside those of other control planes.
 func (f *Facts) checkSharedRoom() Result {
-	room, own := f.cluster.capacity, f.startingPods()
+	starting := f.together.starting()[f]
+	own := starting.pods
 	if len(own) == 0 {
 		return Result{}
 	}
-	if room.Start(own...).IsImpossible() {
+	if starting.isImpossible {
 		return Failed.Because("The members do not fit on the nodes that their disks and spec.placement allow.").WithFix(fixRoom)
 	}
-	var together []*capacity.Pod
-	for _, other := range f.together {
-		// One that does not even fit by itself fails its own check, and no change of this one would help it.
-		if pods := other.startingPods(); !room.Start(pods...).IsImpossible() {
-			together = append(together, pods...)
-		}
-	}
-	if len(together) > 0 && room.Start(slices.Concat(own, together)...).IsImpossible() {
+	checked := f.together.alone()
+	if len(checked.pods) > len(own) && checked.isImpossible() {
 		return Failed.Because("The members fit by themselves, but not together with those of the other control planes that are checked.").
-			WithFix(fixRoom).withDetail(planesOf(together))
+			WithFix(fixRoom).withDetail(planesOf(checked.without(own)))
 	}
-	if short := room.Admit(own, together); short.Exists() {
+	if short := checked.admit(own); short.Exists() {
 		return Warning.Because("The members may fit only in some orders of starting, because they compete for %s.", short.Lacking()).
-			WithFix(fixRoom).withDetail(planesOf(together))
+			WithFix(fixRoom).withDetail(planesOf(checked.without(own)))
 	}
 	if unread := f.reportUnread(kindAllVMs, kindPlanes); unread != nil {
 		return unread[0]
 	}
-	off := f.podsOfMembersThatAreOff()
-	if short := room.Admit(own, slices.Concat(together, off)); short.Exists() {
+	if short := f.together.besideOff().admit(own); short.Exists() {
 		result := Warning.Because("The members are certain to fit only while members of other control planes stay off, because they compete for %s.", short.Lacking()).
-			WithFix(fixRoom).withDetail(planesOf(off))
+			WithFix(fixRoom).withDetail(planesOf(f.podsOfMembersThatAreOff()))
 		result.isProvisional = true
 		return result
 	}
@@ -78,8 +72,7 @@ func (f *Facts) podsOfMembersThatAreOff() []*capacity.Pod {
 
 // isChecked reports whether the spec of a control plane is being checked, so that its stored one does not count.
 func (f *Facts) isChecked(plane client.ObjectKey) bool {
-	hasKey := func(other *Facts) bool { return client.ObjectKeyFromObject(other.plane) == plane }
-	return hasKey(f) || slices.ContainsFunc(f.together, hasKey)
+	return f.together.keys.Has(plane)
 }
 
 // addMember must be called after the pods have been added.

@@ -27,12 +27,8 @@ func addressesOf(plane *v1alpha1.VirtualizedControlPlane) []string {
 
 // otherPlanesWith names those that declare a canonical address. It prefers the specs that are being checked to the stored ones.
 func (f *Facts) otherPlanesWith(address string) (names []string) {
-	var keys []client.ObjectKey
-	for _, other := range f.together {
-		if slices.Contains(addressesOf(other.plane), address) {
-			keys = append(keys, client.ObjectKeyFromObject(other.plane))
-		}
-	}
+	isOwn := func(key client.ObjectKey) bool { return key == client.ObjectKeyFromObject(f.plane) }
+	keys := slices.DeleteFunc(slices.Clone(f.together.declaredBy[address]), isOwn)
 	for _, key := range append(keys, slices.DeleteFunc(slices.Clone(f.cluster.declaredBy[address]), f.isChecked)...) {
 		names = append(names, "VirtualizedControlPlane "+key.String())
 	}

@@ -30,39 +30,59 @@ var planeCommands = []string{
 
 // BenchmarkCommandsInOneNamespace compares their CPU time for 1,000 control planes with that for 100.
 func BenchmarkCommandsInOneNamespace(b *testing.B) {
-	plane := planes.ControlPlane(1).Plane
-	plane.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("VirtualizedControlPlane"))
-	manifest, err := json.Marshal(plane)
-	require.NoError(b, err)
 	var nodes []string
 	for n := range planes.Nodes {
 		nodes = append(nodes, fixture.Node(n).Name)
 	}
-	arguments := strings.NewReplacer("NODES", strings.Join(nodes, " "), "FILE", harness.File(b, string(manifest)))
+	arguments := strings.NewReplacer("NODES", strings.Join(nodes, " "), "FILE", manifestOf(b, 1))
 	for name, shape := range planes.Shapes {
 		if name == "without VMs" { // most commands refuse such a cluster
 			continue
 		}
 		b.Run(name, func(b *testing.B) {
-			small, large := shellFor(b, 100, shape), shellFor(b, 1000, shape)
+			shells := map[int]harness.Shell{100: shellFor(b, 100, shape), 1000: shellFor(b, 1000, shape)}
 			for _, line := range planeCommands {
-				b.Run(line, func(b *testing.B) { checkCommandGrowth(b, small, large, strings.Fields(arguments.Replace(line))) })
+				args := strings.Fields(arguments.Replace(line))
+				b.Run(line, func(b *testing.B) {
+					checkCommandGrowth(b, func(count int) commandCost { return runCommand(b, shells[count], string(harness.Product(b)), args...) })
+				})
 			}
 		})
 	}
 }
 
-func checkCommandGrowth(b *testing.B, small, large harness.Shell, args []string) {
+// checkCommandGrowth runs a command for 100 and 1,000 control planes.
+func checkCommandGrowth(b *testing.B, run func(count int) commandCost) {
 	b.Helper()
-	cpu := func(shell harness.Shell) float64 {
-		return runCommand(b, shell, string(harness.Product(b)), args...).cpu.Seconds()
-	}
-	spent := cpu(large)
-	growth := spent / median([]float64{cpu(small), cpu(small), cpu(small)})
+	spent := run(1000).cpu.Seconds()
+	growth := spent / median([]float64{run(100).cpu.Seconds(), run(100).cpu.Seconds(), run(100).cpu.Seconds()})
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(spent, "cpu-s")
 	b.ReportMetric(growth, "x-a-tenth")
 	require.LessOrEqual(b, growth, float64(maxCPUGrowth), "%.2f s of CPU", spent)
+}
+
+// BenchmarkPreflightOfALargeFile checks 1,000 new control planes together, and compares that with 100.
+func BenchmarkPreflightOfALargeFile(b *testing.B) {
+	shell := shellFor(b, 0, planes.Healthy)
+	checkCommandGrowth(b, func(count int) commandCost {
+		return runCommand(b, shell, string(harness.Product(b)), "preflight", "-f", manifestOf(b, count))
+	})
+}
+
+// manifestOf returns a file with the first control planes of the fleet.
+func manifestOf(b *testing.B, count int) (path string) {
+	b.Helper()
+	var documents []string
+	for n := range count {
+		plane := planes.ControlPlane(n).Plane
+		plane.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("VirtualizedControlPlane"))
+		plane.Status = v1alpha1.VirtualizedControlPlaneStatus{}
+		document, err := json.Marshal(plane)
+		require.NoError(b, err)
+		documents = append(documents, string(document))
+	}
+	return harness.File(b, strings.Join(documents, "\n---\n"))
 }
 
 // shellFor returns a shell whose cluster has so many control planes, and the objects by which doctor finds the installation.
