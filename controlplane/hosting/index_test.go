@@ -75,7 +75,8 @@ func TestListByLabelReturnsCopiesOfTheMatchingObjects(t *testing.T) {
 	}))
 	for range 2 {
 		var vms kubevirtv1.VirtualMachineList
-		require.NoError(t, cached.List(t.Context(), &vms, client.InNamespace(fleet.Namespace), client.MatchingLabels{markers.Cluster: "cp0"}))
+		own := client.MatchingLabels{markers.Cluster: "cp0"}
+		require.NoError(t, cached.List(t.Context(), &vms, client.InNamespace(fleet.Namespace), own))
 		require.Len(t, vms.Items, 3)
 		clear(vms.Items[0].Labels)
 	}

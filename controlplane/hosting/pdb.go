@@ -71,7 +71,11 @@ type pdbIndex struct {
 }
 
 func indexPDBs(all []policyv1.PodDisruptionBudget) pdbIndex {
-	index := pdbIndex{map[string][]string{}, map[string][]*policyv1.PodDisruptionBudget{}, map[client.ObjectKey]*policyv1.PodDisruptionBudget{}}
+	index := pdbIndex{
+		shapes:     map[string][]string{},
+		bySelector: map[string][]*policyv1.PodDisruptionBudget{},
+		byName:     map[client.ObjectKey]*policyv1.PodDisruptionBudget{},
+	}
 	for i := range all {
 		pdb := &all[i]
 		name := client.ObjectKeyFromObject(pdb)

@@ -41,7 +41,7 @@ func readNamespace(ctx context.Context, reader client.Reader, name string) (*nam
 	}
 	l, in := &lister{reader: reader, unread: n.unread}, client.InNamespace(name)
 	forEach(ctx, l, listOf(kindLimitRanges, &corev1.LimitRangeList{}, in), appendTo(&n.limitRanges))
-	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, in), func(b *policyv1.PodDisruptionBudget) { n.pdbs[b.Name] = b })
+	forEach(ctx, l, listOf(kindBudgets, &policyv1.PodDisruptionBudgetList{}, in), n.addPDB)
 	// Read claims before VMs, because a claim looks used if it names a VM that is not in the list.
 	forEach(ctx, l, listOf(kindPVCs, &corev1.PersistentVolumeClaimList{}, in), n.addClaim)
 	forEach(ctx, l, listOf(kindVMs, &kubevirtv1.VirtualMachineList{}, in), n.addVM)
@@ -52,6 +52,8 @@ func readNamespace(ctx context.Context, reader client.Reader, name string) (*nam
 	forEach(ctx, l, listOf(kindQuotas, &corev1.ResourceQuotaList{}, in), appendTo(&n.quotas))
 	return n, l.err
 }
+
+func (n *namespace) addPDB(pdb *policyv1.PodDisruptionBudget) { n.pdbs[pdb.Name] = pdb }
 
 func (n *namespace) addClaim(claim *corev1.PersistentVolumeClaim) {
 	claim.ManagedFields = nil

@@ -97,7 +97,8 @@ func newSharedStart(room *capacity.Cluster, pods []*capacity.Pod) *sharedStart {
 	isShort := func(p *capacity.Pod) bool { return batch.Shortage(p).Exists() }
 	return &sharedStart{
 		room: room, pods: pods, batch: batch,
-		isImpossible: sync.OnceValue(batch.IsImpossible), isAnyShort: sync.OnceValue(func() bool { return slices.ContainsFunc(pods, isShort) }),
+		isImpossible: sync.OnceValue(batch.IsImpossible),
+		isAnyShort:   sync.OnceValue(func() bool { return slices.ContainsFunc(pods, isShort) }),
 	}
 }
 

@@ -66,8 +66,9 @@ func BenchmarkGuardOnACordonedNode(b *testing.B) {
 					}
 				}
 				gate := eviction.Gate{Client: planes.Client(b, objects), Now: afterStart}
+				request := eviction.Request{Plane: planeKey(0), Pod: &first.Launchers[0], Removal: quorum.Eviction}
 				return func() {
-					d, err := gate.Check(b.Context(), eviction.Request{Plane: planeKey(0), Pod: &first.Launchers[0], Removal: quorum.Eviction})
+					d, err := gate.Check(b.Context(), request)
 					require.NoError(b, err)
 					require.NotNil(b, d.Member)
 				}

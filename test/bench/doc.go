@@ -7,5 +7,7 @@
 // Each measured server is a separate process: the real binary, or this test binary re-executed in a role. The package
 // may import the harness and anything that is not internal.
 //
+// The parts of the controller run in this process, on the control planes of test/fleet. Their baseline is a tenth of the work.
+//
 // Read first: role (child processes), fleet (synthetic VMs), load (the client).
 package bench

@@ -44,7 +44,8 @@ func BenchmarkCommandsInOneNamespace(b *testing.B) {
 			for _, line := range planeCommands {
 				args := strings.Fields(arguments.Replace(line))
 				b.Run(line, func(b *testing.B) {
-					checkCommandGrowth(b, func(count int) commandCost { return runCommand(b, shells[count], string(harness.Product(b)), args...) })
+					product := string(harness.Product(b))
+					checkCommandGrowth(b, func(count int) commandCost { return runCommand(b, shells[count], product, args...) })
 				})
 			}
 		})

@@ -56,7 +56,8 @@ func API(t testing.TB, objects []client.Object) http.Handler {
 		if scheme.Recognizes(version.WithKind(kind.Kind+"List")) || strings.HasSuffix(kind.Kind, "Review") {
 			serveKind(mux, kind, all)
 			isNamespaced := len(all) > 0 && all[0].fields["metadata.namespace"] != ""
-			resources[version] = append(resources[version], metav1.APIResource{Name: pluralOf(kind), Kind: kind.Kind, Namespaced: isNamespaced})
+			resource := metav1.APIResource{Name: pluralOf(kind), Kind: kind.Kind, Namespaced: isNamespaced}
+			resources[version] = append(resources[version], resource)
 		}
 	}
 	serveDiscovery(mux, resources)
