@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -41,6 +40,7 @@ type Reconciler struct {
 	cachedBinding bindingLookup
 	// logins maps a client.ObjectKey to its *logins.
 	logins sync.Map
+	index  atomic.Pointer[hashIndex]
 }
 
 // AddTo registers the reconciler. It runs on the leader only.
@@ -49,12 +49,9 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 	if err := errors.Join(r.watchServerBindings(mgr, b), r.watchSecrets(mgr, b)); err != nil {
 		return err
 	}
-	shrunk := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		return len(e.ObjectNew.(*corev1.Secret).Data) < len(e.ObjectOld.(*corev1.Secret).Data)
-	}}
 	return b.For(&v1alpha1.VirtualizedControlPlane{}).
 		Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup).
-		Watches(&corev1.Secret{}, r.EnqueueAll(), builder.WithPredicates(shrunk)).
+		Watches(&corev1.Secret{}, enqueueChangedEntries).
 		Complete(r)
 }
 
@@ -104,15 +101,17 @@ func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (scope, err
 	return s, nil
 }
 
-// cleanUpDeleted revokes a deleted control plane's logins, in case its finalizer was removed by force.
+// cleanUpDeleted revokes the logins of a control plane whose finalizer was removed by force, whenever that has happened.
 func (s scope) cleanUpDeleted(ctx context.Context) error {
 	s.reconciler.Outcomes.Forget(s.Key())
-	if _, isKnown := s.reconciler.logins.Load(s.Key()); !isKnown {
-		return nil
+	s.reconciler.logins.Delete(s.Key())
+	stored, err := s.readHashes(ctx, s.Client)
+	if err != nil || len(stored.revocations(s.Key())) == 0 {
+		return err
 	}
-	err := s.revokeAll(ctx, s.Live)
-	if err == nil {
-		s.reconciler.logins.Delete(s.Key())
+	// A new leader's cache may have the last one's logins before their control plane, which the watch then delivers.
+	if err := s.Live.Get(ctx, s.Key(), &v1alpha1.VirtualizedControlPlane{}); !apierrors.IsNotFound(err) {
+		return err
 	}
-	return err
+	return s.revokeAll(ctx, s.Client)
 }

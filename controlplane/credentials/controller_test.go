@@ -12,12 +12,16 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"k8s.io/client-go/tools/events"
+	"k8s.io/client-go/util/workqueue"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -213,4 +217,57 @@ func TestLoginEndsWithItsSecretBeforeTheWatchHasStarted(t *testing.T) {
 			require.Equal(t, tc.isReplaced, s.hashes()["cp1-prod-0"] != nil)
 		})
 	}
+}
+
+func TestLoginsOfAControlPlaneThatVanishedWhileTheControllerWasDownAreRevokedAtItsStart(t *testing.T) {
+	s := newTestEnv(t)
+	s.settle()
+	s.forceDeletion("prod")
+	s.restartController()
+
+	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
+	defer queue.ShutDown()
+	enqueueChangedEntries.Create(t.Context(), event.CreateEvent{Object: &corev1.Secret{Data: s.hashes()}}, queue)
+	require.Equal(t, 1, queue.Len())
+	request, _ := queue.Get()
+	require.Equal(t, prod, request.NamespacedName)
+	s.settle()
+	require.Empty(t, s.hashes())
+}
+
+func TestLoginsStayIfOnlyTheCacheLacksTheirControlPlane(t *testing.T) {
+	s := newTestEnv(t)
+	s.settle()
+	s.reconciler.Client = interceptor.NewClient(s.client, interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+			if key == prod {
+				return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
+			}
+			return c.Get(ctx, key, o, options...)
+		},
+	})
+	s.settle()
+	require.Len(t, s.hashes(), 3)
+}
+
+func TestChangeOfTheSpecReadsSecretsOnlyIfItNamesOthers(t *testing.T) {
+	s := newTestEnv(t)
+	s.settle()
+	s.reconciler.Live = nil // any call panics
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { p.Spec.CPU++; p.Generation++ })
+	s.settle()
+	require.NoError(t, s.failure())
+
+	s.reconciler.Live = s.client
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { p.Spec.BMC.SecretNames = []string{"absent"}; p.Generation++ })
+	s.settle()
+	require.Empty(t, s.hashes())
+}
+
+func TestLoginsEndWhenADeletionBeginsHoweverLongThatTakes(t *testing.T) {
+	s := newTestEnv(t)
+	s.settle()
+	require.NoError(t, s.client.Delete(t.Context(), fetch[v1alpha1.VirtualizedControlPlane](s, "prod")))
+	s.settle()
+	require.Empty(t, s.hashes())
 }

@@ -2,6 +2,7 @@ package credentials
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -11,7 +12,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
@@ -22,25 +27,81 @@ type storedCredentials struct {
 	ControlPlane string `json:"controlPlane,omitempty"`
 }
 
-// revocations returns a nil entry for each stored member of this control plane, at any index and of any name. It
-// does not decode the entries, because every control plane scans all of them.
-func (s scope) revocations(stored map[string][]byte) map[string][]byte {
-	entries := map[string][]byte{}
-	prefix := fmt.Appendf(nil, `{"v":%d,"namespace":%q,"name":"`, markers.CredentialsVersion, s.Namespace)
-	for uid, entry := range stored {
-		if rest, found := bytes.CutPrefix(entry, prefix); found && string(controlPlaneOf(rest)) == s.Name {
-			entries[uid] = nil
+// planeOf returns the control plane of an entry, or the zero value for one of another format.
+func planeOf(entry []byte) client.ObjectKey {
+	var stored storedCredentials
+	if json.Unmarshal(entry, &stored) != nil || stored.Version != markers.CredentialsVersion {
+		return client.ObjectKey{}
+	}
+	withoutIndex := stored.Name[:max(0, len(stored.Name)-len("-0"))]
+	return client.ObjectKey{Namespace: stored.Namespace, Name: cmp.Or(stored.ControlPlane, withoutIndex)}
+}
+
+// hashIndex sorts the entries of one version of [markers.CredentialsSecret] by control plane, so that none has to read them all.
+type hashIndex struct {
+	version string
+	// entries and owners are by the UID of the VM.
+	entries map[string][]byte
+	owners  map[string]client.ObjectKey
+	byPlane map[client.ObjectKey][]string
+}
+
+// indexOf decodes only the entries that have changed since its last call.
+func (r *Reconciler) indexOf(secret *corev1.Secret) *hashIndex {
+	last := cmp.Or(r.index.Load(), &hashIndex{})
+	if last.version == secret.ResourceVersion {
+		return last
+	}
+	index := &hashIndex{
+		version: secret.ResourceVersion, entries: secret.Data,
+		owners: make(map[string]client.ObjectKey, len(secret.Data)), byPlane: map[client.ObjectKey][]string{},
+	}
+	for uid, entry := range secret.Data {
+		owner := last.owners[uid]
+		if !bytes.Equal(entry, last.entries[uid]) {
+			owner = planeOf(entry)
 		}
+		index.owners[uid] = owner
+		index.byPlane[owner] = append(index.byPlane[owner], uid)
+	}
+	r.index.Store(index)
+	return index
+}
+
+// revocations returns a nil entry for each stored member of the control plane, at any index and of any name.
+func (index *hashIndex) revocations(plane client.ObjectKey) map[string][]byte {
+	entries := map[string][]byte{}
+	for _, uid := range index.byPlane[plane] {
+		entries[uid] = nil
 	}
 	return entries
 }
 
-// controlPlaneOf returns the control plane of an entry that has been cut off before the member's name.
-func controlPlaneOf(entry []byte) []byte {
-	if _, name, found := bytes.Cut(entry, []byte(`,"controlPlane":"`)); found {
-		return bytes.TrimSuffix(name, []byte(`"}`))
+// enqueueChangedEntries handles the events of the Secret. At the start that names every control plane with a login, also one that
+// was deleted while the controller was down.
+var enqueueChangedEntries = handler.Funcs{
+	CreateFunc: func(_ context.Context, e event.CreateEvent, queue managed.Queue) {
+		enqueueEntries(queue, e.Object, &corev1.Secret{})
+	},
+	DeleteFunc: func(_ context.Context, e event.DeleteEvent, queue managed.Queue) {
+		enqueueEntries(queue, e.Object, &corev1.Secret{})
+	},
+	UpdateFunc: func(_ context.Context, e event.UpdateEvent, queue managed.Queue) {
+		enqueueEntries(queue, e.ObjectOld, e.ObjectNew)
+		enqueueEntries(queue, e.ObjectNew, e.ObjectOld)
+	},
+}
+
+// enqueueEntries enqueues the control planes of the entries that differ in the other Secret.
+func enqueueEntries(queue managed.Queue, secret, other client.Object) {
+	for uid, entry := range secret.(*corev1.Secret).Data {
+		if bytes.Equal(entry, other.(*corev1.Secret).Data[uid]) {
+			continue
+		}
+		if plane := planeOf(entry); plane.Name != "" {
+			queue.Add(reconcile.Request{NamespacedName: plane})
+		}
 	}
-	return entry[:max(0, bytes.IndexByte(entry, '"')-len("-0"))]
 }
 
 func (s scope) hashesSecret() *corev1.Secret {
@@ -49,10 +110,12 @@ func (s scope) hashesSecret() *corev1.Secret {
 	}}
 }
 
-func (s scope) readHashes(ctx context.Context, from client.Reader) (map[string][]byte, error) {
+func (s scope) readHashes(ctx context.Context, from client.Reader) (*hashIndex, error) {
 	secret := s.hashesSecret()
-	err := from.Get(ctx, client.ObjectKeyFromObject(secret), secret, client.UnsafeDisableDeepCopy)
-	return secret.Data, client.IgnoreNotFound(err)
+	if err := from.Get(ctx, client.ObjectKeyFromObject(secret), secret, client.UnsafeDisableDeepCopy); err != nil {
+		return &hashIndex{}, client.IgnoreNotFound(err)
+	}
+	return s.reconciler.indexOf(secret), nil
 }
 
 // storeHashes patches only changed keys, so control planes never conflict on the shared Secret.
@@ -80,5 +143,5 @@ func (s scope) revokeAll(ctx context.Context, from client.Reader) error {
 	if err != nil {
 		return err
 	}
-	return s.storeHashes(ctx, stored, s.revocations(stored))
+	return s.storeHashes(ctx, stored.entries, stored.revocations(s.Key()))
 }

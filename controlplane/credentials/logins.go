@@ -41,15 +41,15 @@ func (s scope) publishLogins(ctx context.Context) error {
 	cached, _ := s.reconciler.logins.LoadOrStore(s.Key(), &logins{})
 	l := cached.(*logins)
 	if s.checkGeneratedSecrets(l) == secretsChanged || !s.isCurrent(l) {
-		*l = s.readLogins(ctx, stored, l.entries)
+		*l = s.readLogins(ctx, stored.entries, l.entries)
 		s.checkGeneratedSecrets(l)
 	}
 	s.RequeueAt(l.until)
 	s.RequeueAt(l.pollAt)
-	entries := s.revocations(stored)
+	entries := stored.revocations(s.Key())
 	maps.Copy(entries, l.entries)
 	// One member's unusable Secret must not delay the other passwords, or the revocation of its own.
-	return errors.Join(s.storeHashes(ctx, stored, entries), l.failure)
+	return errors.Join(s.storeHashes(ctx, stored.entries, entries), l.failure)
 }
 
 // checkGeneratedSecrets asks the watch about them, and polls for as long as it does not have the versions that were read.
