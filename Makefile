@@ -91,6 +91,7 @@ generate: ## regenerate CRDs, manifests, deep copy functions, golden responses a
 	$(GENERATE) output:crd:dir=manifests/base/crd
 	$(MAKE) manifests
 	$(TEST) ./redfish -run '^TestGoldenResponses$$' -update
+	$(TEST) ./controlplane/vcp -run '^TestGoldenMessages$$' -update
 	$(TEST) ./test/docs -run ReferenceIsCurrent -update
 
 .PHONY: verify

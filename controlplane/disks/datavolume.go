@@ -47,7 +47,7 @@ func (s Provisioner) Reconcile(ctx context.Context) (Sizes, error) {
 		isSurplus := func(name string) bool { return !quorum.Declared(s.Plane, name) }
 		err = errors.Join(err, Retention{s.Inventory}.deleteDisks(ctx, isSurplus))
 	}
-	return sizes.Sizes, err
+	return Sizes{Growing: sentences(&sizes.growing), Wrong: sentences(&sizes.wrong)}, err
 }
 
 // Ensure creates a member's missing DataVolumes, unless that would hide the loss of its data. It rejects a foreign
@@ -160,5 +160,5 @@ func (s Provisioner) awaitReplacedClaims(ctx context.Context, name string) error
 	if old == "" {
 		return err
 	}
-	return managed.Fail(v1alpha1.ReasonAwaitingDisks, "`kubevirt-redfish replace` has yet to delete PersistentVolumeClaim "+old+"; run it again if it has ended")
+	return managed.Fail(v1alpha1.ReasonAwaitingDisks, "the command replace has yet to delete PersistentVolumeClaim "+old+"; run it again if it has ended")
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -16,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // Sizes describes the claims that lack the size in the spec.
@@ -24,10 +26,24 @@ type Sizes struct {
 	Growing, Wrong []string
 }
 
+// sentences names each finding once, because it usually applies to the claims of all members.
+func sentences(findings *text.Groups) (all []string) {
+	for _, finding := range findings.Keys() {
+		claims := findings.Names(finding)
+		subject := "PersistentVolumeClaim " + claims[0]
+		if len(claims) > 1 {
+			subject += ", like " + strings.Join(claims[1:], " and ") + ","
+		}
+		all = append(all, subject+" "+finding)
+	}
+	return all
+}
+
 // resizer collects the [Sizes] while it expands the claims.
 type resizer struct {
 	Provisioner
-	Sizes
+	// growing and wrong hold the claims by the rest of the sentence about them.
+	growing, wrong text.Groups
 }
 
 // expandDisks adjusts the requests of a member's claims to the sizes in the spec, and notes those that lack
@@ -70,24 +86,23 @@ func (s *resizer) resizeClaim(ctx context.Context, m *quorum.Member, claim *core
 	case comparison < 0:
 		return s.expandClaim(ctx, claim, size)
 	case comparison > 0 && isExpanding:
-		s.noteWrongSize("PersistentVolumeClaim %s has %s, and its expansion to %s is pending; that is withdrawn only if the storage rejects it",
-			claim.Name, capacity, requested)
+		s.noteWrongSize(claim, "has %s, and its expansion to %s is pending; that is withdrawn only if the storage rejects it", capacity, requested)
 	case comparison > 0:
-		s.noteWrongSize("PersistentVolumeClaim %s is larger than %s, and a disk cannot shrink; a replacement gets that size", claim.Name, size)
+		s.noteWrongSize(claim, "is larger than %s, and a disk cannot shrink; a replacement gets that size", size)
 	case isExpanding && m.Phase == v1alpha1.MemberOff: // most storage finishes an expansion only on a mounted volume
-		s.noteWrongSize("%s, which may wait until %s is powered on", describeGrowth(claim, requested), m.Name)
+		s.noteWrongSize(claim, "%s, which may wait until its member is powered on", describeGrowth(claim, requested))
 	case isExpanding:
-		s.Growing = append(s.Growing, describeGrowth(claim, requested))
+		s.growing.Add(claim.Name, describeGrowth(claim, requested))
 	}
 	return nil
 }
 
 func describeGrowth(claim *corev1.PersistentVolumeClaim, request *resource.Quantity) string {
-	return fmt.Sprintf("PersistentVolumeClaim %s has %s, and has yet to grow to %s", claim.Name, claim.Status.Capacity.Storage(), request)
+	return fmt.Sprintf("has %s, and has yet to grow to %s", claim.Status.Capacity.Storage(), request)
 }
 
-func (s *resizer) noteWrongSize(format string, args ...any) {
-	s.Wrong = append(s.Wrong, fmt.Sprintf(format, args...))
+func (s *resizer) noteWrongSize(claim *corev1.PersistentVolumeClaim, format string, args ...any) {
+	s.wrong.Add(claim.Name, fmt.Sprintf(format, args...))
 }
 
 // lowerRejectedRequest follows a corrected size. The rejected request would otherwise prevent every later expansion.
@@ -98,7 +113,7 @@ func (s *resizer) lowerRejectedRequest(ctx context.Context, claim *corev1.Persis
 		request = wanted
 	}
 	if rejected := claim.Spec.Resources.Requests.Storage(); request.Cmp(*rejected) >= 0 {
-		s.noteWrongSize("the storage cannot expand PersistentVolumeClaim %s to %s; see its Events, and lower the size", claim.Name, rejected)
+		s.noteWrongSize(claim, "cannot get %s from the storage; see its Events, and lower the size", rejected)
 		return nil
 	}
 	return s.setRequest(ctx, claim, request)
@@ -133,14 +148,14 @@ func (s *resizer) expandClaim(ctx context.Context, claim *corev1.PersistentVolum
 		}
 	}
 	if !ptr.Deref(class.AllowVolumeExpansion, false) {
-		s.noteWrongSize("PersistentVolumeClaim %s is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", claim.Name, size)
+		s.noteWrongSize(claim, "is smaller than %s, and its storage class does not allow expansion; a replacement gets that size", size)
 		return nil
 	}
 	return s.setRequest(ctx, claim, capacity.StorageRequest(size, claim.Spec.VolumeMode))
 }
 
 func (s *resizer) setRequest(ctx context.Context, claim *corev1.PersistentVolumeClaim, request resource.Quantity) error {
-	s.Growing = append(s.Growing, describeGrowth(claim, &request))
+	s.growing.Add(claim.Name, describeGrowth(claim, &request))
 	if s.Plane.Spec.Paused {
 		return nil
 	}

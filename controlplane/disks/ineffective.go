@@ -39,10 +39,10 @@ func (s Provisioner) settingsForNewDisks(have, want *cdiv1.DataVolume) (all []st
 	}
 	involvesImage := isImport(have) || !isBlank(&want.Spec) // an adopted DataVolume may have any source
 	if involvesImage && originalRequest(have).source != requestOf(&want.Spec).source {
-		all = append(all, "the source of rootDisk applies only to new disks, as after `kubevirt-redfish replace`")
+		all = append(all, "the source of rootDisk applies only to new disks, as after a replacement")
 	}
 	if claim := s.Claims[want.Name]; claim != nil && hasOtherStorage(claim, have.Spec.Storage, want.Spec.Storage) {
-		all = append(all, "a disk's storage class and modes apply only to new disks, as after `kubevirt-redfish replace`, "+
+		all = append(all, "a disk's storage class and modes apply only to new disks, as after a replacement, "+
 			"and never to EFI and TPM state, which follows KubeVirt's vmStateStorageClass")
 	}
 	return all

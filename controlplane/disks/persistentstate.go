@@ -23,20 +23,26 @@ import (
 
 // retainState makes a member's persistent state outlast its VM, as its disks do. They may be sealed to the TPM, or need a
 // boot entry.
-func (s Retention) retainState(ctx context.Context, m *quorum.Member, reader client.Reader) (err error) {
+func (s Retention) retainState(ctx context.Context, m *quorum.Member, reader client.Reader) error {
 	// No disk will need this state. It could tie the next VM to a node, or give it the keys of a destroyed system.
 	if m.Evidence.Data == v1alpha1.DataBlank || m.Evidence.Replacing {
 		return nil
 	}
-	var claims corev1.PersistentVolumeClaimList
-	ofMember := client.MatchingLabels{record.PersistentStateLabel: m.Name}
-	if err := reader.List(ctx, &claims, client.InNamespace(s.Namespace), ofMember, client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("failed to list the persistent state of %s: %w", m.Name, err)
-	}
-	for i := range claims.Items {
-		err = errors.Join(err, s.retainStateClaim(ctx, m, &claims.Items[i]))
+	claims, err := s.listState(ctx, reader, m.Name)
+	for i := range claims {
+		err = errors.Join(err, s.retainStateClaim(ctx, m, &claims[i]))
 	}
 	return err
+}
+
+// listState returns the claims with a member's persistent state.
+func (s *Inventory) listState(ctx context.Context, reader client.Reader, name string) ([]corev1.PersistentVolumeClaim, error) {
+	var claims corev1.PersistentVolumeClaimList
+	ofMember := client.MatchingLabels{record.PersistentStateLabel: name}
+	if err := reader.List(ctx, &claims, client.InNamespace(s.Namespace), ofMember, client.UnsafeDisableDeepCopy); err != nil {
+		return nil, fmt.Errorf("failed to list the persistent state of %s: %w", name, err)
+	}
+	return claims.Items, nil
 }
 
 // retainStateClaim adds the owner and the assignment in one write, so that the Delete policy finds whatever is retained.

@@ -78,7 +78,7 @@ func (s Retention) DeleteAll(ctx context.Context) error {
 		return err
 	}
 	if s.Plane.Spec.DeletionPolicy == v1alpha1.DeleteDisks && slices.ContainsFunc(s.volumes, s.keepsDeletedClaim) {
-		return managed.ErrStale
+		return fmt.Errorf("the garbage collector has yet to delete the members' PersistentVolumeClaims: %w", managed.ErrStale)
 	}
 	return nil
 }

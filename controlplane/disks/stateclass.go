@@ -7,12 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
@@ -33,21 +31,21 @@ func (s Provisioner) DescribeStateClasses(ctx context.Context) (string, error) {
 	if expected == "" {
 		return "", nil
 	}
-	var claims corev1.PersistentVolumeClaimList
-	if err := s.Client.List(ctx, &claims, client.InNamespace(s.Namespace), client.HasLabels{record.PersistentStateLabel}, client.UnsafeDisableDeepCopy); err != nil {
-		return "", fmt.Errorf("failed to list the members' persistent state: %w", err)
-	}
 	var members text.Groups
-	for i := range claims.Items {
-		claim := &claims.Items[i]
-		name, class := claim.Labels[record.PersistentStateLabel], ptr.Deref(claim.Spec.StorageClassName, expected)
-		if s.Desired[name] != nil && claim.DeletionTimestamp == nil && class != expected {
-			members.Add(name, class)
+	for name := range s.Desired {
+		claims, err := s.listState(ctx, s.Client, name)
+		if err != nil {
+			return "", err
+		}
+		for i := range claims {
+			if class := ptr.Deref(claims[i].Spec.StorageClassName, expected); claims[i].DeletionTimestamp == nil && class != expected {
+				members.Add(name, class)
+			}
 		}
 	}
 	cause := "because it follows KubeVirt's vmStateStorageClass or the default class, and not rootDisk.storageClassName"
 	if configured != "" {
-		cause = "and KubeVirt's vmStateStorageClass applies only to new state, as after `kubevirt-redfish replace`"
+		cause = "and KubeVirt's vmStateStorageClass applies only to new state, as after a replacement"
 	}
 	var all []string
 	for _, class := range slices.Sorted(slices.Values(members.Keys())) {

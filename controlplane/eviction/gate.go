@@ -18,6 +18,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/apiretry"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // Gate admits evictions. All fields are required.
@@ -160,7 +161,7 @@ func (d Decision) message(drains quorum.Drains, now time.Time) string {
 		return message
 	}
 	if deadlock := drains.Deadlock(); deadlock != nil {
-		return message + "; " + deadlock.String()
+		return text.JoinMessages(message, deadlock.String())
 	}
 	return message
 }

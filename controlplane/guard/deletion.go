@@ -110,15 +110,15 @@ func (g *deletionGuard) bindingRefusal(ctx context.Context, namespace string) (s
 }
 
 // reinstallHint is needed because kubectl delete -k goes on to delete the controller after a refusal.
-const reinstallHint = " while the controller runs (apply the manifests again if it is gone)"
+const reinstallHint = "make sure that the controller runs (apply the manifests again if it is gone), and run "
 
 func (g *deletionGuard) planesRefusal(ctx context.Context) (string, error) {
 	var all v1alpha1.VirtualizedControlPlaneList
 	if err := g.cache.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil || len(all.Items) == 0 {
 		return "", err
 	}
-	return fmt.Sprintf("the CRD is kept because VirtualizedControlPlanes exist (%d); to remove them and keep their VMs, run "+
-		"`kubectl delete vcp --all --all-namespaces --cascade=orphan`"+reinstallHint, len(all.Items)), nil
+	return fmt.Sprintf("the CRD is kept because VirtualizedControlPlanes exist (%d); to remove them and keep their VMs, "+
+		reinstallHint+"`kubectl delete vcp --all --all-namespaces --cascade=orphan`", len(all.Items)), nil
 }
 
 func (g *deletionGuard) maintenancesRefusal(ctx context.Context) (string, error) {
@@ -130,6 +130,6 @@ func (g *deletionGuard) maintenancesRefusal(ctx context.Context) (string, error)
 	if err != nil || len(unfinished) == 0 {
 		return "", err
 	}
-	return fmt.Sprintf("the CRD is kept because HostMaintenances are unfinished (%d); to abort them and uncordon their nodes, run "+
-		"`kubectl delete hm --all`"+reinstallHint, len(unfinished)), nil
+	return fmt.Sprintf("the CRD is kept because HostMaintenances are unfinished (%d); to abort them and uncordon their nodes, "+
+		reinstallHint+"`kubectl delete hm --all`", len(unfinished)), nil
 }

@@ -89,8 +89,7 @@ func (g *guard) Handle(ctx context.Context, request admission.Request) admission
 	case !d.Problem.Exists():
 		return admission.Allowed("")
 	case r.way == quorum.Deletion:
-		return deny("during a drain, deleting a member's pod counts as an eviction: " + d.Blocker +
-			"; try again, or see `kubevirt-redfish override`")
+		return deny("during a drain, deleting a member's pod counts as an eviction, so it waits unless it is overridden: " + d.Blocker)
 	default:
 		return deny(d.Blocker)
 	}

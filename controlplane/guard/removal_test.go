@@ -47,7 +47,7 @@ func overrideHost0(o *quorum.Objects) {
 
 func TestPodDeletionIsGuardedOnlyDuringADrain(t *testing.T) {
 	c := newCluster(t, degradedDrain(unchanged))
-	require.Regexp(t, "^during a drain, .* eviction: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
+	require.Regexp(t, "^during a drain, .* eviction.*: member prod-2 of prod is unhealthy", c.reviewDeletion(c))
 
 	for name, edit := range map[string]func(*quorum.Objects){
 		"not cordoned": func(o *quorum.Objects) { o.Nodes["host-0"].Spec.Unschedulable = false },

@@ -17,7 +17,8 @@ import (
 // RecordEvent records e's type, reason and message, truncated to the API's limits. The message doubles as the
 // action, because recorders merge Events that differ only in their message.
 func RecordEvent(recorder events.EventRecorder, object client.Object, e corev1.Event) {
-	recorder.Eventf(object, nil, e.Type, e.Reason, text.Prefix(e.Message, 128), "%s", text.Prefix(e.Message, 1024))
+	note := text.Unquoted(text.Shorten(e.Message, 1024-len(text.Ellipsis)))
+	recorder.Eventf(object, nil, e.Type, e.Reason, text.Prefix(e.Message, 128), "%s", note)
 }
 
 // EventSubject returns where the owner of g looks for an Event about a member that has a VMI: the VirtualizedControlPlane,

@@ -54,7 +54,7 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 		"Evict: cp1/prod-0 is evicted": {draining, func(s *state) { s.Spec.Paused = true }},
 		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating; wait until it is healthy":        {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
 		": host-0 is being drained: a member of cp1/prod is still reported on it":                                               {draining, func(s *state) { s.pods = nil }},
-		": host-0 is drained, but cp1/prod has no quorum of healthy members; repair those that `kubevirt-redfish status` names": {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
+		": host-0 is drained, but cp1/prod has no quorum of healthy members; to see which need repair, run `kubevirt-redfish status`": {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
 		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node":                            {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
 		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":                               {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
 		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                           {draining, func(s *state) { s.leaseHolder, s.Nodes["host-0"] = "other", fixture.Node(0) }},

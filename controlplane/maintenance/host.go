@@ -113,7 +113,7 @@ func (s hostState) drain() decision {
 	}
 	d := s.evictNextPod()
 	if g := s.belowQuorum((*quorum.Member).Healthy); g != nil {
-		d = cmp.Or(d, decision{reason: name + " is drained, but " + g.String() + " has no quorum of healthy members; repair those that `kubevirt-redfish status` names"})
+		d = cmp.Or(d, decision{reason: name + " is drained, but " + g.String() + " has no quorum of healthy members; to see which need repair, run `kubevirt-redfish status`"})
 	}
 	switch {
 	case d == decision{}:

@@ -144,7 +144,7 @@ func (s *Scope) AdoptionError() error {
 	if len(s.Plane.Spec.Members) > 0 {
 		advice = "to adopt them, run"
 	}
-	command := fmt.Sprintf("%s adopt -n %s %s %s", markers.Product, s.Plane.Namespace, s.Plane.Name, strings.Join(names, " "))
-	return Fail(v1alpha1.ReasonAwaitingAdoption, fmt.Sprintf("nothing is created, because VMs that are not members have the label %s=%s; %s: %s",
+	command := fmt.Sprintf("`kubevirt-redfish adopt -n %s %s %s`", s.Plane.Namespace, s.Plane.Name, strings.Join(names, " "))
+	return Fail(v1alpha1.ReasonAwaitingAdoption, fmt.Sprintf("nothing is created, because VMs that are not members have the label %s=%s; %s %s",
 		markers.Cluster, s.Plane.Name, advice, command))
 }

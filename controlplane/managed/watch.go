@@ -14,8 +14,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -52,15 +54,14 @@ func NewController(mgr manager.Manager, name string, workers int) *builder.Build
 
 // WatchMembers adds the watches for the DataVolumes and for all that [Env.Observe] reads, except the control plane itself.
 func (e *Env) WatchMembers(b *builder.Builder) *builder.Builder {
-	sameNamespace := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-		return e.RequestsIn(ctx, o.GetNamespace())
-	})
+	// Each claim without the label enqueues its whole namespace, and every control plane is reconciled at the start anyway.
+	afterTheStart := builder.WithPredicates(predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }})
 	return b.Watches(&kubevirtv1.VirtualMachine{}, hosting.EnqueueGroup).
 		Watches(&kubevirtv1.VirtualMachineInstance{}, handler.EnqueueRequestsFromMapFunc(e.requestsOfOwner)).
 		Watches(&corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(e.requestsOfOwner)).
-		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(e.requestsOfClaim)).
+		Watches(&corev1.PersistentVolumeClaim{}, handler.EnqueueRequestsFromMapFunc(e.requestsOfClaim), afterTheStart).
 		Watches(&cdiv1.DataVolume{}, hosting.EnqueueGroup).
-		Watches(&policyv1.PodDisruptionBudget{}, sameNamespace).
+		Watches(&policyv1.PodDisruptionBudget{}, hosting.EnqueueForPDB(e.Client)).
 		Watches(&corev1.Node{}, e.EnqueueAll(), builder.WithPredicates(hosting.NoHeartbeats)).
 		Watches(&coordinationv1.Lease{}, e.EnqueueAll(), builder.WithPredicates(hosting.FreshnessChanged))
 }

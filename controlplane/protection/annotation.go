@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
+
+	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hostnode"
@@ -158,10 +161,18 @@ func (s scope) describeMaintenance(m *quorum.Member) string {
 	}
 }
 
+// hasReports reports whether one of the VMs has a report about itself, and not only a copy of another's.
+func hasReports(s *managed.Scope) bool {
+	return slices.ContainsFunc(s.VMs, func(vm kubevirtv1.VirtualMachine) bool {
+		return record.ParseMemberReport(vm.Annotations[record.MemberAnnotation]).Describes(string(vm.UID), s.Name)
+	})
+}
+
 // withdrawReports lets the BMC server judge orphaned VMs by itself. A report that stays behind only makes a phase
 // unknown, so a failure must not hold up the deletion.
 func withdrawReports(ctx context.Context, s *managed.Scope) {
-	for _, vm := range s.MemberVMs() {
+	for i := range s.VMs {
+		vm := &s.VMs[i]
 		if err := hosting.Annotate(ctx, s.Client, vm, map[string]string{record.MemberAnnotation: ""}); err != nil {
 			s.Logger.Warn("failed to remove the member's status annotation", "namespace", s.Namespace, "member", vm.GetName(), "err", err)
 		}

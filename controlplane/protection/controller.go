@@ -47,6 +47,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	switch {
 	case s.Plane == nil:
 		r.Outcomes.Forget(s.Key())
+		if hasReports(s) { // its finalizer was removed by force, perhaps while the controller was down
+			err = Release(ctx, s)
+		}
 	case s.Plane.DeletionTimestamp != nil:
 		r.Outcomes.Publish(s, nil)
 	case !s.HasFinalizer():

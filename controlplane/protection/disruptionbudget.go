@@ -65,7 +65,7 @@ func (s scope) relabelPods(ctx context.Context) (err error) {
 // relaxPDB gives a PDB that may outlive the control plane its ordinary value, because nothing would lower it later.
 func relaxPDB(ctx context.Context, s *managed.Scope) error {
 	pdb := s.FindPDB()
-	if pdb == nil || !s.IsManaged(pdb) || pdb.Spec.MinAvailable == nil {
+	if pdb == nil || pdb.Labels[markers.ManagedBy] != markers.Product || pdb.Spec.MinAvailable == nil {
 		return nil
 	}
 	ordinary := intstr.FromInt(s.Group.OrdinaryMinAvailable())

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/disks"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
@@ -87,17 +88,29 @@ func addressesOf(m *quorum.Member) (all []string) {
 	return all
 }
 
-var warningPhases = []v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}
+var (
+	warningPhases = []v1alpha1.MemberPhase{v1alpha1.MemberUnhealthy, v1alpha1.MemberUnknown, v1alpha1.MemberStalled, v1alpha1.MemberLost}
+	// Each restart passes through these, and their Events would bury the one about a dead node.
+	passingPhases = []v1alpha1.MemberPhase{v1alpha1.MemberStopping, v1alpha1.MemberPending, v1alpha1.MemberStarting}
+)
 
 func (s scope) recordTransitions() {
 	for _, m := range s.Group.Members {
-		if s.PreviousStatus(m.Name).Phase == m.Phase {
+		previous := s.PreviousStatus(m.Name)
+		awaitsFirstCheck := quorum.AwaitsFirstCheck(m.Cause())
+		isWarning := slices.Contains(warningPhases, m.Phase) && !awaitsFirstCheck
+		hasFailedFirstCheck := isWarning && quorum.AwaitsFirstCheck(problem.Cause(previous.Cause))
+		if previous.Phase == m.Phase && !hasFailedFirstCheck {
 			continue
 		}
-		kind := corev1.EventTypeNormal
-		if slices.Contains(warningPhases, m.Phase) {
-			kind = corev1.EventTypeWarning
+		reason, message := m.Phase.Reason(), s.Group.Describe(m, time.Time{})
+		switch {
+		case isWarning:
+			s.RecordEvent(corev1.EventTypeWarning, reason, message)
+		case awaitsFirstCheck, slices.Contains(passingPhases, m.Phase):
+			s.Log(reason, message)
+		default:
+			s.RecordEvent(corev1.EventTypeNormal, reason, message)
 		}
-		s.RecordEvent(kind, m.Phase.Reason(), s.Group.Describe(m, time.Time{}))
 	}
 }

@@ -42,7 +42,7 @@ func (m *Member) bootDoubt() problem.Problem {
 	remedy := "after the installation, eject the ISO"
 	if m.triesNetworkOnce() {
 		detail = "may have booted from the network"
-		remedy = "after the installation, run `kubevirt-redfish connect`"
+		remedy = "after the installation, connect the target cluster"
 	}
 	return problem.New(problem.InstallerMayBeRunning, detail, remedy)
 }

@@ -23,6 +23,11 @@ func (g *Group) showsOnlyNodes() bool {
 	return g.hasVerdict(func(v Verdict) bool { return v.NodesOnly })
 }
 
+// ConnectCommand returns the command that connects the target cluster, as the end of a message.
+func (g *Group) ConnectCommand() string {
+	return "`kubevirt-redfish connect " + g.Name + " -n " + g.Namespace + " --target-kubeconfig FILE`"
+}
+
 // checkConnection applies once there should be a target cluster to connect.
 func (o *Objects) checkConnection(g *Group) problem.Problem {
 	if !g.Managed || !g.IsInstalled() {
@@ -47,21 +52,21 @@ func (o *Objects) missingEvidence(g *Group) problem.Problem {
 		return problem.None
 	}
 	const consequence = ", so nothing shows whether etcd can spare a member"
-	const accept = "add " + string(vmpolicy.RuleEtcdHealth) + " to its spec.acceptedRules to rely on "
-	connect := "run `kubevirt-redfish connect " + g.Name + " -n " + g.Namespace + " --target-kubeconfig FILE`"
+	const accept = "add " + string(vmpolicy.RuleEtcdHealth) + " to its spec.acceptedRules"
+	connect := "run " + g.ConnectCommand()
 	if g.OutOfScope {
 		connect = "add " + g.Namespace + " to the chart value managedNamespaces and " + connect
 	}
 	switch {
 	case !g.isConnected():
 		return problem.New(problem.TargetNotConnected, g.Name+" is not connected to its target cluster"+consequence,
-			connect+", or "+accept+"the guests alone")
+			"unless you "+accept+" to rely on the guests alone, "+connect)
 	case g.isConnectionLimited():
 		return problem.New(problem.TargetConnectionLimited, "the connection of "+g.Name+" lacks permissions in its target cluster"+consequence,
-			connect+" again, or "+accept+"the checks that it has")
+			"unless you "+accept+" to rely on the checks that it has, "+connect)
 	case g.showsOnlyNodes():
 		return problem.New(problem.TargetShowsNoEtcd, "the target cluster of "+g.Name+" reports only on its API server and nodes"+consequence,
-			accept+"those")
+			accept+" to rely on those")
 	default:
 		return o.missedCheck(g)
 	}

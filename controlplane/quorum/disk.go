@@ -8,7 +8,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
-const finishReplacement = "run `kubevirt-redfish replace` again to finish its replacement"
+const finishReplacement = "run the same replace command again to finish its replacement"
 
 // claimNotFound matches KubeVirt's words for a VMI that gets no pod until its claim exists.
 var claimNotFound = regexp.MustCompile(`PVC \S+ does not exist`)

@@ -101,7 +101,7 @@ func (g *Group) remedy(m *Member) string {
 	}
 	needsInstaller := m.Evidence != nil && m.Evidence.Data == v1alpha1.DataBlank && !g.hasImage
 	if m.Phase == v1alpha1.MemberOff && needsInstaller {
-		return "install it"
+		return "install it, for example with `kubevirt-redfish boot " + g.Name + " --member " + m.Name + " -n " + g.Namespace + " --iso FILE`"
 	}
 	return cmp.Or(phaseProblems[m.Phase].Remedy, justWait)
 }
@@ -127,7 +127,7 @@ func (g *Group) guestRemedy(m *Member) string {
 	if m.isCertainlyDown() {
 		return "the guest hangs, so restart it with " + g.restartCommand(m)
 	}
-	return "if the guest hangs, restart it with " + g.restartCommand(m) + ", and otherwise " + repair
+	return repair + ", or if the guest hangs, restart it with " + g.restartCommand(m)
 }
 
 // restartCommand prefers the rollout, which checks quorum once more, unless that would wait.

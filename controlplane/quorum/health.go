@@ -131,9 +131,9 @@ func (g *Group) unverified() string {
 	case g.OutOfScope:
 		return "etcd is not verified: " + outOfScope
 	case !g.isConnected():
-		return "etcd is not verified; once the cluster is installed, run `kubevirt-redfish connect`"
+		return "etcd is not verified; once the cluster is installed, run " + g.ConnectCommand()
 	case g.isConnectionLimited():
-		return "etcd is not verified: the connection lacks permissions in the target cluster; run `kubevirt-redfish connect` again"
+		return "etcd is not verified: the connection lacks permissions in the target cluster; connect it again with " + g.ConnectCommand()
 	case g.showsOnlyNodes():
 		return "etcd is not verified: the target cluster does not show the health of etcd, so only its API server and nodes are checked"
 	case !g.hasVerdict(func(v Verdict) bool { return !v.Unknown }):

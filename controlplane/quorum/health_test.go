@@ -21,7 +21,7 @@ func TestEtcdIsVerifiedOnlyIfTheLastCheckSawIt(t *testing.T) {
 	}{
 		"etcd was seen":   {`"v": 1`, "^$", true},
 		"only nodes":      {`"v": 1, "nodesOnly": true`, "only its API server and nodes are checked", true},
-		"old permissions": {`"v": 1, "limited": true`, "connect` again", true},
+		"old permissions": {`"v": 1, "limited": true`, "connect it again", true},
 		"no answer":       {`"v": 1, "unknown": true, "problem": "unreachable"`, "has not answered", false},
 		"no verdict yet":  {`"v": 0`, "has not answered", false},
 		"not connected":   {`"v": 1, "notConnected": true`, "kubevirt-redfish connect", true},

@@ -37,7 +37,7 @@ func (o *Objects) replacementProblem() problem.Problem {
 	if replacement == nil || replacement.Target == nil {
 		return problem.None
 	}
-	return problem.New(problem.ReplacementInProgress, "`kubevirt-redfish replace` is replacing members of "+o.Name,
+	return problem.New(problem.ReplacementInProgress, "the command replace is replacing members of "+o.Name,
 		"if it is no longer running, run it again, or abandon it with `"+member.AbandonCommand(o.Plane)+"`")
 }
 

@@ -48,3 +48,9 @@ func (m *Member) EtcdWorks() bool {
 func (m *Member) MayStillWork() bool {
 	return m.targetCheck == targetReportsUp || m.targetCheck == targetHasNoResult
 }
+
+// AwaitsFirstCheck reports whether a cause only says that the target cluster has yet to be asked often enough, as just after
+// its connection. That holds drains back, but is no reason to warn anybody.
+func AwaitsFirstCheck(cause problem.Cause) bool {
+	return cause == problem.TargetNotChecked || cause == problem.TargetNotWatchedYet
+}

@@ -34,6 +34,9 @@ func (m *Member) isInTransit() bool {
 	}
 }
 
+// IsExpectedBack reports whether a member that is not healthy needs nobody's help for now. It is for reports only.
+func (m *Member) IsExpectedBack() bool { return m.isInTransit() || AwaitsFirstCheck(m.Cause()) }
+
 // checkTransit gives each step of a restart or migration the start timeout. A member that takes longer keeps its phase, so
 // the others still wait for it, but it gets a problem that says where to look.
 func (o *Objects) checkTransit(g *Group, m *Member, timeout time.Duration) {

@@ -137,7 +137,7 @@ func (r *reconciler) removeVerdicts(ctx context.Context, objects *quorum.Objects
 }
 
 func (r *reconciler) poll(ctx context.Context, group *quorum.Group) *poll {
-	p := &poll{machines: machinesOf(group)}
+	p := &poll{machines: machinesOf(group), connectCommand: group.ConnectCommand()}
 	plane := client.ObjectKey{Namespace: group.Namespace, Name: group.Name}
 	start := r.now()
 	var secret corev1.Secret
@@ -168,7 +168,7 @@ func (r *reconciler) readSecret(ctx context.Context, group *quorum.Group, into *
 	defer r.hostingCalls.release()
 	switch err := r.live.Get(ctx, client.ObjectKey{Namespace: group.Namespace, Name: name}, into); {
 	case apierrors.IsNotFound(err):
-		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", remedy: "run `kubevirt-redfish connect`", cause: errNoSecret}
+		return &queryError{text: "target kubeconfig Secret " + name + " does not exist", remedy: "run", needsConnect: true, cause: errNoSecret}
 	case err != nil:
 		return &queryError{text: fmt.Sprintf("failed to read target kubeconfig Secret %s (%s)", name, apierrors.ReasonForError(err)), cause: err}
 	default:

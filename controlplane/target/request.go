@@ -31,8 +31,10 @@ type queryError struct {
 	text string
 	// remedy is for a connected control plane, so [Verify] leaves it out.
 	remedy string
-	status int
-	cause  error
+	// needsConnect is true if the remedy goes on with the command that connects the target cluster.
+	needsConnect bool
+	status       int
+	cause        error
 }
 
 func (f *queryError) Error() string { return f.text }
@@ -47,10 +49,13 @@ func statusOf(err error) int {
 }
 
 // queryProblem returns every member's problem after a failed poll.
-func queryProblem(err error) problem.Problem {
+func queryProblem(err error, connectCommand string) problem.Problem {
 	var remedy string
 	if f, ok := errors.AsType[*queryError](err); ok {
 		remedy = f.remedy
+		if f.needsConnect {
+			remedy += " " + connectCommand
+		}
 	}
 	return problem.New(problem.TargetQueryFailed, err.Error(), remedy)
 }
@@ -70,7 +75,10 @@ func (c *cluster) get(ctx context.Context, path string, into any) error {
 	case err != nil:
 		return connectionError(errors.Unwrap(err))
 	case status != http.StatusOK:
-		return &queryError{text: fmt.Sprintf("target API server returned %d for %s", status, path), remedy: remedyFor(status, body), status: status}
+		return &queryError{
+			text: fmt.Sprintf("target API server returned %d for %s", status, path), status: status,
+			remedy: remedyFor(status, body), needsConnect: status == http.StatusUnauthorized || status == http.StatusForbidden,
+		}
 	case len(body) == maxResponseBytes || bytes.Count(body, []byte(",")) > maxValues:
 		return &queryError{text: "target response for " + path + " is too large"}
 	case into != nil && json.Unmarshal(body, into) != nil:
@@ -98,14 +106,17 @@ func (c *cluster) do(request *http.Request) (status int, body []byte, err error)
 }
 
 const (
-	runConnect   = "run `kubevirt-redfish connect` again"
+	connectAgain = "connect it again with"
 	checkServers = "check the target cluster's etcd and API servers"
 )
 
 // connectionError does not tell a closed port from a filtered one, because a tenant chooses the address.
 func connectionError(cause error) error {
 	if _, ok := errors.AsType[x509.UnknownAuthorityError](cause); ok {
-		return &queryError{text: "target API server's certificate is from another CA", remedy: "if its CA has changed, " + runConnect, cause: cause}
+		return &queryError{
+			text:   "target API server's certificate is from another CA",
+			remedy: "if its CA has changed, " + connectAgain, needsConnect: true, cause: cause,
+		}
 	}
 	if _, ok := errors.AsType[*tls.CertificateVerificationError](cause); ok {
 		return &queryError{
@@ -122,9 +133,9 @@ func connectionError(cause error) error {
 func remedyFor(status int, body []byte) string {
 	switch {
 	case status == http.StatusUnauthorized:
-		return "it does not accept the token, so " + runConnect
+		return "it does not accept the token, so " + connectAgain
 	case status == http.StatusForbidden:
-		return "the token lacks a permission, so " + runConnect
+		return "the token lacks a permission, so " + connectAgain
 	case bytes.Contains(body, []byte("[-]etcd")): // /readyz marks each failed check like this
 		return "it cannot use its etcd, so check the target cluster's etcd members"
 	case status >= http.StatusInternalServerError, status == http.StatusTooManyRequests:

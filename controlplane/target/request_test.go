@@ -17,7 +17,7 @@ func TestRemedyNamesWhatTheResponseBlames(t *testing.T) {
 		"!500[+]etcd ok\n[-]shutdown failed": "API servers",
 	} {
 		_, err := readState(t, kubeadm.with("readyz", response))
-		require.Contains(t, queryProblem(err).String(), remedy)
+		require.Contains(t, queryProblem(err, "`kubevirt-redfish connect prod`").String(), remedy)
 	}
 }
 
@@ -33,6 +33,6 @@ func TestRemedyNamesWhyThereIsNoResponse(t *testing.T) {
 		c := &cluster{url: server.URL, client: server.Client()}
 		change(c, c.client.Transport.(*http.Transport))
 		_, err := c.readState(t.Context())
-		require.Contains(t, queryProblem(err).String(), remedy)
+		require.Contains(t, queryProblem(err, "`kubevirt-redfish connect prod`").String(), remedy)
 	}
 }

@@ -16,6 +16,8 @@ type poll struct {
 	err           error
 	secretVersion string
 	machines      []machine
+	// connectCommand is the remedy for a connection that has stopped working.
+	connectCommand string
 	// liveness, results (by member) and otherNodes are empty unless state is valid.
 	liveness   livenessCheck
 	results    map[string]result
@@ -40,7 +42,7 @@ func (p *poll) verdictFor(m *quorum.Member) quorum.Verdict {
 	if p.err == nil {
 		p.describe(m, &next)
 	} else {
-		next.Problem = queryProblem(p.err)
+		next.Problem = queryProblem(p.err, p.connectCommand)
 		next.WasConnected = previous.WasEverAnswered(m)
 		next.NotConnected = errors.Is(p.err, errNoSecret) && !next.WasConnected
 		next.Unknown = !next.NotConnected

@@ -303,7 +303,8 @@ const (
 	// ReasonScalingDown, with status True, means that the controller is deleting a surplus member, or waits for the
 	// remaining members to be healthy before it does.
 	ReasonScalingDown = "ScalingDown"
-	// ReasonDeleting, with status True, means that a member's VM is being deleted, by the controller or by someone else.
+	// ReasonDeleting, with status True, means that a member's VM is being deleted, by the controller or by someone else, or
+	// that the control plane itself is. The message then says what its deletion waits for.
 	ReasonDeleting = "Deleting"
 )
 

@@ -17,7 +17,8 @@ type VirtualizedControlPlaneStatus struct {
 	// DisruptionsAllowed is 1 while a member is healthy and none would block a drain, else 0.
 	// +optional
 	DisruptionsAllowed int32 `json:"disruptionsAllowed"`
-	// Message is one line about what the control plane waits for. A drain or maintenance that it blocks comes first.
+	// Message is one line about the most urgent thing: lost quorum, then a drain that waits, then a member that has failed, and
+	// then a change that waits. A command in it stands last.
 	Message string `json:"message,omitempty"`
 	// BlockedSince is when health.startTimeout started for a change that cannot go on. After that time, Stalled is true.
 	BlockedSince *metav1.Time `json:"blockedSince,omitempty"`

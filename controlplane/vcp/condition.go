@@ -14,6 +14,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/maintenance"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // report is a condition before it is written. The zero value leaves the stored condition as it is.
@@ -54,6 +55,8 @@ func (r report) messageIf(status metav1.ConditionStatus) string {
 // findings is all that the status is made from.
 type findings struct {
 	placed, installing, available, degraded, drainable, compliant, etcdVerified, failover report
+	// lostQuorum and failedMember are messages, or "".
+	lostQuorum, failedMember string
 	// waits holds the drains and maintenances that the control plane holds up.
 	waits []maintenance.Wait
 	// spec is zero while the work is incomplete.
@@ -84,6 +87,7 @@ func (s *scope) find(ctx context.Context, w work) (*findings, error) {
 	h := health{s}
 	f := &findings{
 		placed: h.placed(), installing: h.installing(), available: h.available(), degraded: h.degraded(), drainable: h.drainable(),
+		lostQuorum: h.describeLostQuorum(), failedMember: h.describeFailedMember(),
 		etcdVerified: h.etcdVerified(), failover: s.reconciler.failover.reportOf(s.Key()),
 	}
 	var compliantErr, waitsErr, specErr error
@@ -104,7 +108,7 @@ func (s *scope) setConditions(f *findings) (conditions []metav1.Condition, trans
 			continue
 		}
 		c := metav1.Condition{
-			Type: row.kind, Status: r.status, Reason: r.reason, Message: fmt.Sprintf("%.4000s", r.message),
+			Type: row.kind, Status: r.status, Reason: r.reason, Message: conditionMessage(r.message),
 			ObservedGeneration: s.Plane.Generation, LastTransitionTime: *managed.APITime(s.At),
 		}
 		if r.isTransition(meta.FindStatusCondition(conditions, row.kind), c) {
@@ -113,6 +117,16 @@ func (s *scope) setConditions(f *findings) (conditions []metav1.Condition, trans
 		meta.SetStatusCondition(&conditions, c)
 	}
 	return conditions, transitions
+}
+
+// conditionMessage needs no backquotes for a command that has a line of its own.
+func conditionMessage(message string) string {
+	const maxBytes = 4000
+	message = text.Shorten(message, maxBytes)
+	if before, _ := text.CutCommand(message); strings.HasSuffix(before, "\n") {
+		return text.Unquoted(message)
+	}
+	return message
 }
 
 // isTransition takes a previous condition that may be nil.

@@ -24,7 +24,7 @@ func (s planner) identityHold(members []candidate) step {
 	affected := map[string][]string{}
 	for _, c := range members {
 		if c.oldTemplate && c.Evidence.Data != v1alpha1.DataBlank {
-			for _, change := range vmpolicy.IdentityChanges(s.desired[c.Name], c.VM) {
+			for _, change := range s.identityChangesOf(c.VM) {
 				affected[change] = append(affected[change], c.Name)
 			}
 		}
@@ -36,21 +36,38 @@ func (s planner) identityHold(members []candidate) step {
 	for _, change := range slices.Sorted(maps.Keys(affected)) {
 		details = append(details, strings.Join(affected[change], ", ")+": "+change)
 	}
-	return s.hold(confirmingSpec, "the spec changes the identity or disks of members that may contain data; correct the spec", s.specToken(), details)
+	problem := "the spec changes the identity or disks of members that may contain data: " + strings.Join(details, "; ")
+	return s.hold(confirmingSpec, problem+"; correct the spec", s.specToken())
+}
+
+// identityChanges is what the spec changes about one version of a VM.
+type identityChanges struct {
+	resourceVersion string
+	changes         []string
+}
+
+// identityChangesOf keeps its result, which would otherwise be half the cost of a rollout that waits.
+func (s planner) identityChangesOf(vm *kubevirtv1.VirtualMachine) []string {
+	known, isKnown := s.identities[vm.UID]
+	if !isKnown || known.resourceVersion != vm.ResourceVersion {
+		known = identityChanges{resourceVersion: vm.ResourceVersion, changes: vmpolicy.IdentityChanges(s.desired[vm.Name], vm)}
+		s.identities[vm.UID] = known
+	}
+	return known.changes
 }
 
 // diskHold returns the step that waits while a member that may contain data would get a new VM, or has other disks than it
 // ran on. Otherwise it returns the zero step.
 func (s planner) diskHold() step {
 	var tokens, details []string
-	problem := "members were restored without the others; check that their etcd is healthy, and wait for health.target to show that"
+	problem, remedy := "members were restored without the others", "check that their etcd is healthy, and wait for health.target to show that"
 	for _, m := range s.Group.Members {
 		// A surplus member gets no new VM or disk, but it counts towards quorum until it has left.
 		if m.Evidence.Token == "" || s.desired[m.Name] == nil && m.Evidence.RestoredDisk() == nil {
 			continue
 		}
 		if m.Evidence.NeedsVM || m.Evidence.Faulty() != nil {
-			problem = "members that may contain data lack their VMs or disks; restore those"
+			problem, remedy = "members that may contain data lack their VMs or disks", "restore what they lack"
 		}
 		tokens = append(tokens, m.Evidence.Token)
 		for _, consequence := range m.Evidence.Consequences() {
@@ -60,7 +77,8 @@ func (s planner) diskHold() step {
 	if len(tokens) == 0 {
 		return step{}
 	}
-	return s.hold(confirmingDisks, problem, strings.Join(tokens, member.TokenSeparator), details)
+	problem += ". After a confirmation, " + strings.Join(details, "; ")
+	return s.hold(confirmingDisks, problem+"; "+remedy, strings.Join(tokens, member.TokenSeparator))
 }
 
 // addressHold returns the step that waits while a member has lost its addresses, or the zero step. Its token extends
@@ -83,7 +101,8 @@ func (s planner) addressHold() step {
 	if s.Plane.Annotations[markers.Confirm] == token {
 		return step{}
 	}
-	return s.hold(addressesLost, "a member has lost its addresses, so its etcd may be unreachable; correct the spec", token, details)
+	problem := "a member has lost its addresses, which its peers and certificates may still name: " + strings.Join(details, "; ")
+	return s.hold(addressesLost, problem+"; correct the spec", token)
 }
 
 // hasLostAddresses reports whether a healthy member has none of its known addresses. One is enough, since VIPs move.
@@ -122,13 +141,12 @@ func stableAddresses(m *quorum.Member) (all []string) {
 	return all
 }
 
-// hold takes a problem that ends with its remedy. It puts the command before the details, because Events are
-// truncated. Unpausing changes the token, so a paused control plane shows none.
-func (s planner) hold(at stage, problem, token string, details []string) step {
+// hold takes a problem that ends with its remedy. Unpausing changes the token, so a paused control plane shows none.
+func (s planner) hold(at stage, problem, token string) step {
 	if !s.Plane.Spec.Paused {
-		problem += fmt.Sprintf(", or confirm with\nkubectl annotate vcp -n %s %s --overwrite %s=%s", s.Plane.Namespace, s.Plane.Name, markers.Confirm, token)
+		problem += fmt.Sprintf(", or confirm with\n`kubectl annotate vcp -n %s %s --overwrite %s=%s`", s.Namespace, s.Name, markers.Confirm, token)
 	}
-	return step{stage: at, message: strings.Join(append([]string{problem}, details...), "\n")}
+	return step{stage: at, message: problem}
 }
 
 // specToken identifies the desired templates. It includes the generation, so that a confirmation left in the annotation

@@ -17,6 +17,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/disks"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/room"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 )
 
@@ -38,7 +39,7 @@ type Reconciler struct {
 	options     Options
 	protection  *protection.Reconciler
 	credentials *credentials.Reconciler
-	room        roomLedger
+	room        *room.Broker
 	failover    *failoverRounds
 	certificate serverCertificate
 	// caches maps a client.ObjectKey to its *planeCache.
@@ -53,6 +54,7 @@ func New(env *managed.Env, o Options) *Reconciler {
 		Env: env, options: o,
 		protection:  &protection.Reconciler{Env: env},
 		credentials: &credentials.Reconciler{Env: env, ServerRole: o.ServerRole},
+		room:        room.NewBroker(env),
 		failover:    &failoverRounds{Env: env},
 	}
 }
@@ -67,10 +69,12 @@ func (r *Reconciler) AddTo(mgr manager.Manager) error {
 		Watches(&kubevirtv1.KubeVirt{}, r.EnqueueAll(), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&storagev1.StorageClass{}, r.EnqueueAll()).
 		WatchesRawSource(&r.protection.Outcomes.Changed).
-		WatchesRawSource(&r.credentials.Outcomes.Changed)
+		WatchesRawSource(&r.credentials.Outcomes.Changed).
+		WatchesRawSource(&r.room.Changed)
 	return errors.Join(
 		r.protection.AddTo(mgr),
 		r.credentials.AddTo(mgr),
+		mgr.Add(r.room),
 		r.failover.addTo(mgr, b),
 		r.watchCertificate(mgr, b),
 		mgr.Add(manager.RunnableFunc(r.keepPriorityClass)),
@@ -84,6 +88,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, request reconcile.Request) (
 	observed, err := r.Observe(ctx, request.NamespacedName)
 	if err != nil {
 		return reconcile.Result{}, err
+	}
+	if observed.Plane == nil || observed.Plane.DeletionTimestamp != nil {
+		r.room.Ask(request.NamespacedName, nil)
 	}
 	if observed.Plane == nil {
 		r.caches.Delete(request.NamespacedName)
@@ -138,6 +145,6 @@ func (s *scope) rollOut(ctx context.Context, protected managed.Outcome) error {
 	logins, hasLogins := s.reconciler.credentials.Outcomes.Of(s.Scope)
 	// The status shows only the first failure, so that its message matches its reason.
 	w.failure = s.debounce(managed.FirstFailure(errors.Join(s.invalid, protected.Failure, changesErr, logins.Failure, userDataErr, planErr)))
-	w.isIncomplete = !hasLogins && w.failure == nil
+	w.isIncomplete = (!hasLogins || w.plan.awaitsRoom) && w.failure == nil
 	return errors.Join(err, s.updateStatus(ctx, w))
 }

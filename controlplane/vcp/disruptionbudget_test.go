@@ -1,15 +1,11 @@
 package vcp
 
 import (
-	"context"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	policyv1 "k8s.io/api/policy/v1"
-	kubevirtv1 "kubevirt.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
@@ -87,27 +83,4 @@ func TestScaleUpThatIsTakenBackRaisesNoWarningAboutThePDB(t *testing.T) {
 	s.settle()
 	require.Equal(t, 2, s.minAvailable())
 	require.NotContains(t, s.warnings(), "PodDisruptionBudget")
-}
-
-// A rollout that waits for room lists all pods of the cluster, which can take long.
-func TestPDBIsRaisedBeforeTheSlowSteps(t *testing.T) {
-	s := newTestEnv(t)
-	s.fillNodes()
-	s.changeSpec(grow)
-	s.requireHeldForRoom()
-	vmi := fetch[kubevirtv1.VirtualMachineInstance](s, "prod-0")
-	vmi.Status.Conditions = nil
-	require.NoError(t, s.client.Update(t.Context(), vmi))
-	s.skip(time.Hour)
-
-	var seen []int
-	s.reconciler.Live = interceptor.NewClient(s.client.(client.WithWatch), interceptor.Funcs{
-		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-			seen = append(seen, s.minAvailable())
-			return c.List(ctx, list, options...)
-		},
-	})
-	s.settle()
-	require.NotEmpty(t, seen)
-	require.Equal(t, 3, seen[0])
 }

@@ -7,7 +7,7 @@
 // and the guard arbitrate between a rollout and any drain. The conditions come last, from the results of the steps. No decision
 // reads them back: what the rollout must remember is in status.rollout.
 //
-// The package may import the other packages of controlplane except guard, preflight and target.
+// Package room says whether a member would fit. The package may import the other packages of controlplane except guard, preflight and target.
 //
 // Read first: [Reconciler.Reconcile], rollout.next, stage, conditionTable.
 package vcp

@@ -46,7 +46,7 @@ func TestSizeThatTheStorageRejectsCanBeTakenBack(t *testing.T) {
 		"120Gi": "131073Mi", // Kubernetes accepts a lower request only above the capacity
 	} {
 		s := newExpansionEnv(t, corev1.PersistentVolumeClaimControllerResizeInfeasible)
-		require.Contains(t, s.requireCondition(v1alpha1.Provisioned, "True", "Provisioned"), "the storage cannot expand PersistentVolumeClaim prod-0-root to 2120Gi")
+		require.Contains(t, s.requireCondition(v1alpha1.Provisioned, "True", "Provisioned"), "PersistentVolumeClaim prod-0-root cannot get 2120Gi")
 		s.setRootSize(size)
 		require.Equal(t, want, s.rootRequest())
 	}

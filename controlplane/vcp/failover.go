@@ -153,7 +153,7 @@ func failoverReport(g *quorum.Group, shortages map[capacity.Member]capacity.Shor
 			running = append(running, m.Name)
 		}
 		if short.Exists() {
-			stranded.Add(m.Name, "if the member's node is lost, "+short.String())
+			stranded.Add(m.Name, describeStranded(short))
 			isStranded = true
 			if short.Cause == capacity.LocalDisks || !hosts.UnderMaintenanceFor(g, m) {
 				worst = max(worst, short.Cause)
@@ -168,6 +168,13 @@ func failoverReport(g *quorum.Group, shortages map[capacity.Member]capacity.Shor
 	}
 	reason := failoverReason(worst)
 	return isFalse(reason, strings.Join(stranded.Lines(), "; ")).warningIf(reason == v1alpha1.ReasonRoomUsedUp)
+}
+
+func describeStranded(short capacity.Shortage) string {
+	if short.Cause == capacity.LocalDisks {
+		return "the member's disks are on its node, so it must be replaced if that node is lost for good"
+	}
+	return "if the member's node is lost, " + short.String()
 }
 
 func failoverReason(worst capacity.Cause) string {

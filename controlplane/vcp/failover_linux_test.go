@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
@@ -24,7 +23,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/serializer/protobuf"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/yaml"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
@@ -118,7 +116,6 @@ func (f *fleet) serveLists(t testing.TB) *listServer {
 	}
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	ctrllog.SetLogger(logr.Discard())
 	live, err := client.New(&rest.Config{Host: server.URL, QPS: -1}, client.Options{Scheme: hosting.Scheme(), Mapper: testrestmapper.TestOnlyStaticRESTMapper(hosting.Scheme())})
 	require.NoError(t, err)
 	f.Live = live

@@ -1,10 +1,12 @@
 package vcp
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -12,11 +14,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/credentials"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/disks"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/protection"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 )
 
 // notePropagation remembers how each control plane is being deleted. The garbage collector removes its finalizer and
@@ -38,35 +40,85 @@ func (r *Reconciler) notePropagation() predicate.Funcs {
 // deletion ends a control plane.
 type deletion struct{ *scope }
 
-// finalize deletes or orphans the dependents, and then removes the finalizer. It begins once protection and credentials have
-// stopped, or they could create the PDB or a Secret again behind it.
+// finalize goes on with the deletion, and says in the status what that waits for.
 func (s deletion) finalize(ctx context.Context) error {
+	waitsFor, err := s.advance(ctx)
+	if err != nil {
+		// A conflict counts too, because one that keeps coming back would otherwise hold the deletion up in silence.
+		waitsFor = s.debounce(cmp.Or(managed.FirstFailure(err), managed.Split(err)[0])).Error()
+	}
+	if waitsFor == "" {
+		return nil
+	}
+	return errors.Join(err, s.report(ctx, "the deletion waits: "+waitsFor, managed.FirstFailure(err) != nil))
+}
+
+// advance deletes or orphans the dependents, and then removes the finalizer. It begins once protection and credentials have
+// stopped, or they could create the PDB or a Secret again behind it.
+func (s deletion) advance(ctx context.Context) (waitsFor string, err error) {
+	if !s.HasFinalizer() || slices.Contains(s.Plane.Finalizers, metav1.FinalizerOrphanDependents) {
+		return s.describeOtherFinalizers(), nil
+	}
 	_, hasProtectionStopped := s.reconciler.protection.Outcomes.Of(s.Scope)
 	logins, haveCredentialsStopped := s.reconciler.credentials.Outcomes.Of(s.Scope)
-	awaitsGarbageCollector := slices.Contains(s.Plane.Finalizers, metav1.FinalizerOrphanDependents)
-	haveOthersStopped := hasProtectionStopped && haveCredentialsStopped
-	if !s.HasFinalizer() || awaitsGarbageCollector || !haveOthersStopped {
-		return nil
+	if !hasProtectionStopped || !haveCredentialsStopped {
+		return "", nil // their outcomes start the next reconcile
 	}
 	reason, err := s.reasonToOrphan(ctx)
 	if err != nil {
-		return err
+		return "", err
 	}
 	if err := s.VerifyGeneration(ctx); err != nil {
-		return err
+		return "", err
 	}
 	switch vms := s.onlyDependents(s.MemberVMs()); {
 	case reason != "":
 		err = s.orphan(ctx, vms, reason)
 	case len(vms) > 0:
-		return s.deleteVMs(ctx, vms) // the watch reports when they are gone
+		return describeRemainingVMs(vms), s.deleteVMs(ctx, vms) // the watch reports when they are gone
 	default:
 		err = s.deleteRest(ctx)
 	}
 	if err := errors.Join(err, protection.Release(ctx, s.Scope), logins.Failure); err != nil {
-		return err
+		return "", err
 	}
-	return hosting.SetFinalizer(ctx, s.Client, s.Plane, false)
+	return "", hosting.SetFinalizer(ctx, s.Client, s.Plane, false)
+}
+
+func (s deletion) describeOtherFinalizers() string {
+	others := slices.DeleteFunc(slices.Clone(s.Plane.Finalizers), func(name string) bool { return name == markers.Finalizer })
+	if len(others) == 0 {
+		return ""
+	}
+	return "another controller has yet to remove the finalizer " + strings.Join(others, ", ")
+}
+
+func describeRemainingVMs(vms []client.Object) string {
+	var names []string
+	for _, vm := range vms {
+		names = append(names, vm.GetName())
+	}
+	slices.Sort(names)
+	return "the VMs of these members are shutting down, or have finalizers left: " + strings.Join(names, ", ")
+}
+
+// report leaves the members and their conditions as they were last seen.
+func (s deletion) report(ctx context.Context, message string, hasFailed bool) error {
+	progress := step{stage: deleting, message: message}
+	f := &findings{spec: specFindings{
+		progress:  progress,
+		readiness: readiness{state: v1alpha1.Reconciling, obstacle: obstacle{reason: progress.reason, message: message}},
+	}}
+	status := s.Plane.Status
+	status.Conditions, _ = s.setConditions(f)
+	status.Message = oneLine(message)
+	isWritten, err := s.UpdateStatus(ctx, &status)
+	if isWritten && hasFailed {
+		s.RecordEvent(corev1.EventTypeWarning, "DeletionFailed", message)
+	} else if isWritten {
+		s.Log(progress.reason, message)
+	}
+	return err
 }
 
 func (s deletion) wasDeletedWith(finalizer string) bool {
@@ -92,70 +144,4 @@ func (s deletion) reasonToOrphan(ctx context.Context) (string, error) {
 		return "its CRD is being deleted", nil
 	}
 	return "", nil
-}
-
-// onlyDependents drops the objects that the control plane did not own when it was deleted.
-func (s deletion) onlyDependents(all []client.Object) []client.Object {
-	foreground := s.wasDeletedWith(metav1.FinalizerDeleteDependents)
-	return slices.DeleteFunc(all, func(o client.Object) bool {
-		released := foreground && s.IsManaged(o) && metav1.GetControllerOfNoCopy(o) == nil
-		return !released && !metav1.IsControlledBy(o, s.Plane)
-	})
-}
-
-// otherDependents returns the PDB and the generated Secrets.
-func (s deletion) otherDependents(ctx context.Context) ([]client.Object, error) {
-	all, err := credentials.GeneratedSecrets(ctx, s.Scope)
-	if pdb := s.FindPDB(); pdb != nil {
-		all = append(all, pdb)
-	}
-	return s.onlyDependents(all), err
-}
-
-// orphan removes the owner references itself. The garbage collector cannot once the CRD is gone, and it would delete
-// objects that have no second owner yet. It continues after a failure, because each object that it releases is safe.
-func (s deletion) orphan(ctx context.Context, vms []client.Object, reason string) error {
-	others, err := s.otherDependents(ctx)
-	for _, o := range append(others, vms...) {
-		err = errors.Join(err, s.SetOwners(ctx, o, slices.DeleteFunc(slices.Clone(o.GetOwnerReferences()), s.NamesPlane)))
-	}
-	if err == nil {
-		s.RecordEvent(corev1.EventTypeNormal, "Orphaned", "The VMs, disks, PodDisruptionBudget and Secrets are kept: "+reason)
-	}
-	return err
-}
-
-// deleteRest runs once the VMs are gone. Disks are deleted only if the policy is Delete. That cannot be undone, so it
-// comes last and waits for everything else to succeed: a conflict may mean that the cache is out of date.
-func (s deletion) deleteRest(ctx context.Context) error {
-	others, err := s.otherDependents(ctx)
-	if err != nil {
-		return err
-	}
-	if err := s.deleteAll(ctx, others); err != nil {
-		return err
-	}
-	return disks.Retention{Inventory: s.Inventory}.DeleteAll(ctx)
-}
-
-// deleteVMs continues after a failure, like deleteAll.
-func (s deletion) deleteVMs(ctx context.Context, vms []client.Object) (err error) {
-	for _, vm := range vms {
-		if m := s.Group.Member(vm.GetName()); m == nil { // a surplus VM that a foreground deletion has released
-			err = errors.Join(err, s.deleteAll(ctx, []client.Object{vm}))
-		} else if vm.GetDeletionTimestamp() == nil {
-			err = errors.Join(err, disks.Retention{Inventory: s.Inventory}.DeleteVM(ctx, m))
-		}
-	}
-	return err
-}
-
-// deleteAll continues after a failure, because each deletion has its own precondition.
-func (s deletion) deleteAll(ctx context.Context, all []client.Object) (err error) {
-	for _, o := range all {
-		if o.GetDeletionTimestamp() == nil {
-			err = errors.Join(err, hosting.Delete(ctx, s.Client, o))
-		}
-	}
-	return err
 }

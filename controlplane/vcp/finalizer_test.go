@@ -188,3 +188,35 @@ func TestSecretOfAPreviousControlPlaneIsTakenOver(t *testing.T) {
 	p.requireOwners("cp1", "namespace")
 	require.Equal(t, password, string(secret.Data[corev1.BasicAuthPasswordKey]))
 }
+
+func TestControlPlaneThatVanishedLeavesAnOrdinaryPDBAndNoReports(t *testing.T) {
+	s := newTestEnv(t, hangs(0))
+	require.Equal(t, 3, s.minAvailable())
+	modify(s, "prod", func(p *v1alpha1.VirtualizedControlPlane) { p.Finalizers = nil })
+	s.deleteAll(s.plane())
+	s.reconciler = newTestReconciler(s.client, s.reconciler.Now())
+	s.settle()
+	require.Equal(t, 2, s.minAvailable())
+	require.Nil(t, s.reportOf("prod-0"))
+
+	modify(s, "prod", func(b *policyv1.PodDisruptionBudget) { b.Spec.MinAvailable.IntVal = 3 })
+	s.settle()
+	require.Equal(t, 3, s.minAvailable(), "it is the user's from then on")
+}
+
+func TestNothingIsDeletedBeforeProtectionAndCredentialsHaveStopped(t *testing.T) {
+	request := reconcile.Request{NamespacedName: client.ObjectKey{Namespace: "cp1", Name: "prod"}}
+	for name, first := range map[string]func(*Reconciler) reconcile.Reconciler{
+		"protection":  func(r *Reconciler) reconcile.Reconciler { return r.protection },
+		"credentials": func(r *Reconciler) reconcile.Reconciler { return r.credentials },
+	} {
+		s := newTestEnv(t)
+		s.reconciler.Live = withCRD{s.client}
+		s.deleteAll(s.plane())
+		for _, r := range []reconcile.Reconciler{first(s.reconciler), s.reconciler} {
+			_, err := r.Reconcile(t.Context(), request)
+			require.NoError(t, err)
+		}
+		require.True(t, exists[kubevirtv1.VirtualMachine](s, "prod-0"), "only %s has stopped", name)
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/problem"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/text"
 )
 
 // health reports on the members, whatever the spec asks for.
@@ -24,7 +25,33 @@ func (s health) describeMembers(match func(*quorum.Member) bool) string {
 			all = append(all, s.Group.Describe(m, time.Time{}))
 		}
 	}
-	return strings.Join(all, "; ")
+	return text.JoinMessages(all...)
+}
+
+// describeLostQuorum names a member whose return would help, and prefers one that does not return by itself.
+func (s health) describeLostQuorum() string {
+	if s.Group.State() != quorum.Lost {
+		return ""
+	}
+	message := fmt.Sprintf("quorum is lost, with %d of %d members healthy", s.Group.Count((*quorum.Member).Healthy), s.Group.Size())
+	if m := cmp.Or(s.Group.First(s.hasFailed), s.Group.First(isDegraded)); m != nil {
+		message += ": " + s.Group.Explain(m, time.Time{}).String()
+	}
+	return message
+}
+
+// describeFailedMember returns "" if all members that are down are so for an ordinary reason, such as a restart.
+func (s health) describeFailedMember() string {
+	state, m := s.Group.State(), s.Group.First(s.hasFailed)
+	if m == nil || state == quorum.Stopped || state == quorum.Starting {
+		return ""
+	}
+	return s.Group.Explain(m, time.Time{}).String()
+}
+
+// hasFailed reports whether a member that should be healthy needs somebody's help for that.
+func (s health) hasFailed(m *quorum.Member) bool {
+	return isDegraded(m) && !m.IsExpectedBack() && !s.isDrained(m)
 }
 
 func (s health) placed() report {
@@ -64,7 +91,7 @@ func (s health) placementAdvice(m *quorum.Member) string {
 
 func (s health) installing() report {
 	if overdue := s.describeMembers(s.isAgentOverdue); overdue != "" {
-		return isTrue(v1alpha1.ReasonGuestAgentNotConnected, overdue+"; check that the image runs qemu-guest-agent").warning()
+		return isTrue(v1alpha1.ReasonGuestAgentNotConnected, text.JoinMessages(overdue, "check that the image runs qemu-guest-agent")).warning()
 	}
 	if running := s.describeMembers(func(m *quorum.Member) bool { return m.Phase == v1alpha1.MemberInstalling }); running != "" {
 		return isTrue(v1alpha1.ReasonInstalling, running)
@@ -74,11 +101,11 @@ func (s health) installing() report {
 	}
 	isWaiting := func(m *quorum.Member) bool { return !m.Installed && m.Phase != v1alpha1.MemberLeaving }
 	if used := s.describeMembers(func(m *quorum.Member) bool { return isWaiting(m) && m.Evidence.Data == v1alpha1.DataUsed }); used != "" {
-		return isFalse(v1alpha1.ReasonDisksMayHoldData, used+"; an installer would overwrite disks that may contain data")
+		return isFalse(v1alpha1.ReasonDisksMayHoldData, text.JoinMessages(used, "an installer would overwrite disks that may contain data"))
 	}
 	if waiting := s.describeMembers(isWaiting); waiting != "" {
 		if member.HasImage(s.Plane) {
-			waiting += "; a member from an image needs no installer, and is installed once it has been healthy"
+			waiting = text.JoinMessages(waiting, "a member from an image needs no installer, and is installed once it has been healthy")
 		}
 		return isTrue(v1alpha1.ReasonAwaitingInstaller, waiting)
 	}
@@ -151,7 +178,7 @@ func (s health) describeDiskFaults() string {
 
 func (s health) degraded() report {
 	if lost := s.describeDiskFaults(); lost != "" {
-		lastResort := "run `kubevirt-redfish replace`"
+		lastResort := "replace the member"
 		if !s.Group.Redundant() {
 			lastResort = "reinstall the member or restore a backup"
 		}
@@ -168,7 +195,8 @@ func (s health) degraded() report {
 	if m := s.Group.First(func(m *quorum.Member) bool { return isDegraded(m) && !s.isDrained(m) }); m != nil {
 		reason = m.Phase.Reason()
 	}
-	return isTrue(reason, s.describeMembers(isDegraded)+"; evictions of healthy members are blocked").warningIf(reason != v1alpha1.ReasonHostMaintenance)
+	message := text.JoinMessages(s.describeMembers(isDegraded), "evictions of healthy members are blocked")
+	return isTrue(reason, message).warningIf(s.Group.First(s.hasFailed) != nil)
 }
 
 func (s health) drainable() report {
@@ -177,7 +205,7 @@ func (s health) drainable() report {
 		return isTrue(reason, "")
 	}
 	endsByItself := reason == v1alpha1.ReasonMemberRestarting || reason == v1alpha1.ReasonMemberInstalling
-	return isFalse(reason, blocker.String()).warningIf(!endsByItself)
+	return isFalse(reason, blocker.String()).warningIf(!endsByItself && !quorum.AwaitsFirstCheck(blocker.Cause))
 }
 
 // isDrained reports whether a member is down because of a drain, or is recovering from one.

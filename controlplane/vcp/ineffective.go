@@ -41,7 +41,7 @@ func (s specProgress) describeSettings(settingsOf func(*quorum.Member) []string)
 func (s specProgress) ineffectiveSettings(m *quorum.Member) (all []string) {
 	spec := &s.Plane.Spec
 	if spec.Start && m.Phase == v1alpha1.MemberOff && m.Evidence.Data == v1alpha1.DataBlank {
-		all = append(all, "start applies only to new VMs, so use `kubevirt-redfish power on`")
+		all = append(all, "start applies only to new VMs, so power the member on")
 	}
 	probe := s.desired[m.Name].Spec.Template.Spec.ReadinessProbe
 	probesNetwork := probe != nil && (probe.HTTPGet != nil || probe.TCPSocket != nil)

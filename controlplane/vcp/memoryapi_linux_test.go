@@ -14,7 +14,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"github.com/stretchr/testify/require"
+	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -35,6 +37,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
@@ -57,6 +60,7 @@ type memoryAPI struct {
 
 func newMemoryAPI(t testing.TB, objects []client.Object) *memoryAPI {
 	t.Helper()
+	ctrllog.SetLogger(logr.Discard())
 	api := &memoryAPI{objects: map[reflect.Type]map[client.ObjectKey]client.Object{}, watchers: map[reflect.Type]chan watch.Event{}}
 	for _, o := range objects {
 		api.store(o)
@@ -64,7 +68,7 @@ func newMemoryAPI(t testing.TB, objects []client.Object) *memoryAPI {
 	scheme := hosting.Scheme()
 	options := cache.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), NewInformer: api.newInformer}
 	var err error
-	api.cache, err = cache.New(&rest.Config{}, options)
+	api.cache, err = hosting.NewCache(&rest.Config{}, options)
 	require.NoError(t, err)
 	others := []client.Object{&corev1.Secret{}, &cdiv1.DataVolume{}, &kubevirtv1.KubeVirt{}, &storagev1.StorageClass{}, &v1alpha1.HostMaintenance{}}
 	for _, kind := range append(hosting.Kinds(), others...) { // together, because each wait for a sync takes a tenth of a second
@@ -190,9 +194,20 @@ func (api *memoryAPI) Patch(ctx context.Context, o client.Object, patch client.P
 		return err
 	}
 	return api.write(ctx, o, func(stored client.Object) (client.Object, error) {
+		if patch.Type() == types.JSONPatchType {
+			return applyOperations(stored, text)
+		}
 		next := stored.DeepCopyObject().(client.Object)
 		return next, json.Unmarshal(text, next)
 	})
+}
+
+func applyOperations(stored client.Object, text []byte) (client.Object, error) {
+	operations, patchErr := jsonpatch.DecodePatch(text)
+	document, encodeErr := json.Marshal(stored)
+	document, applyErr := operations.Apply(document)
+	next := emptyLike(stored)
+	return next, errors.Join(patchErr, encodeErr, applyErr, json.Unmarshal(document, next))
 }
 
 // Apply is for PDBs.

@@ -20,5 +20,5 @@ func TestOrphanBeyondReplicasIsReclaimedAndAwaitsItsRemovalFromEtcd(t *testing.T
 	})
 	require.True(t, metav1.IsControlledBy(fetch[kubevirtv1.VirtualMachine](s, "prod-1"), s.plane()))
 	require.Empty(t, fetch[kubevirtv1.VirtualMachine](s, "prod-2").OwnerReferences)
-	require.Contains(t, s.requireCondition(v1alpha1.Progressing, metav1.ConditionTrue, v1alpha1.ReasonAwaitingEtcdRemoval), "prod-1 may still be an etcd member")
+	require.Contains(t, s.requireCondition(v1alpha1.Progressing, metav1.ConditionTrue, v1alpha1.ReasonAwaitingEtcdRemoval), "kubectl annotate vm -n cp1 prod-1 --overwrite")
 }

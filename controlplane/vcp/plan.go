@@ -18,13 +18,17 @@ type planner struct{ *scope }
 type plan struct {
 	*rollout
 	next step
+	// awaitsRoom is true while it is not known whether a member would fit.
+	awaitsRoom bool
 }
 
-// plan returns the next step that gives no member a template with which it might not start.
+// plan decides on the next step.
 func (s planner) plan(ctx context.Context) (plan, error) {
-	r := s.newRollout()
-	next, err := s.nextStep(ctx, r)
-	return plan{rollout: r, next: next}, err
+	p, err := s.awaitRoom(ctx, plan{rollout: s.newRollout()})
+	if p.awaitsRoom { // a later member must not overtake the one whose verdict is outstanding
+		p.next.verb = ""
+	}
+	return p, err
 }
 
 // hasChange reports whether a member differs from the spec, or its restart has been requested.

@@ -288,7 +288,7 @@ func TestProgressingNamesEFIStateOnAnotherStorageClass(t *testing.T) {
 
 	kubeVirt := &kubevirtv1.KubeVirt{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "kubevirt"}}
 	require.NoError(t, s.client.Create(t.Context(), kubeVirt))
-	for class, want := range map[string]string{"old": "^$", "new": "^prod-0: .* on the storage class old.*kubevirt-redfish replace"} {
+	for class, want := range map[string]string{"old": "^$", "new": "^prod-0: .* on the storage class old.*replacement"} {
 		require.NoError(t, s.client.Create(t.Context(), &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: class}}))
 		modify(s, "kubevirt", func(k *kubevirtv1.KubeVirt) { k.Spec.Configuration.VMStateStorageClass = class })
 		s.settle()

@@ -201,7 +201,7 @@ func TestLargerSizeExpandsTheClaimsIfTheirClassAllowsIt(t *testing.T) {
 	}
 	s.changeSpec(func(spec *v1alpha1.VirtualizedControlPlaneSpec) { spec.RootDisk.Size = "200Gi" })
 	require.Equal(t, "128Gi", requested("prod-0-root"))
-	require.Contains(t, fmt.Sprint(s.plane().Status.Conditions), "prod-0-root is smaller than 200Gi, and its storage class does not allow expansion")
+	require.Contains(t, fmt.Sprint(s.plane().Status.Conditions), "prod-2-root, is smaller than 200Gi, and its storage class does not allow expansion")
 
 	require.NoError(t, s.client.Create(t.Context(), &storagev1.StorageClass{ObjectMeta: metav1.ObjectMeta{Name: "fast"}, AllowVolumeExpansion: new(true)}))
 	s.settle()

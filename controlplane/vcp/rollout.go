@@ -121,7 +121,7 @@ func (r *rollout) scaleDown() (waiting step) {
 			continue
 		}
 		if c.Phase != v1alpha1.MemberLeaving {
-			waiting = cmp.Or(waiting, step{stage: awaitingEtcdRemoval, message: c.describeEtcdRemoval()})
+			waiting = cmp.Or(waiting, step{stage: awaitingEtcdRemoval, message: r.describeEtcdRemoval()})
 			continue
 		}
 		if down == nil {
@@ -132,13 +132,26 @@ func (r *rollout) scaleDown() (waiting step) {
 	return waiting
 }
 
-func (c candidate) describeEtcdRemoval() string {
-	if c.MayStillWork() && c.VM.Annotations[markers.LeftEtcd] == "true" {
-		return c.Name + " has the annotation " + markers.LeftEtcd + ", but the target cluster has not reported it as down: " +
-			"remove it from etcd and delete its Node"
+// describeEtcdRemoval gives the steps for all surplus members at once. They are the same for every distribution: the annotation
+// does no harm where the controller sees by itself that a member has left.
+func (r *rollout) describeEtcdRemoval() string {
+	var names, unannotated []string
+	for _, c := range r.members {
+		if !c.surplus || c.Phase == v1alpha1.MemberLeaving {
+			continue
+		}
+		names = append(names, c.Name)
+		if c.VM == nil || c.VM.Annotations[markers.LeftEtcd] != "true" {
+			unannotated = append(unannotated, c.Name)
+		}
 	}
-	return c.Name + " may still be an etcd member: remove it from etcd, delete its Node and, " +
-		"unless health.target detects that, annotate the VM with " + markers.LeftEtcd + "=true"
+	const steps = "; remove each from etcd, and delete its Node in the target cluster"
+	if len(unannotated) == 0 {
+		return strings.Join(names, ", ") + " may still be in etcd despite the annotation " + markers.LeftEtcd +
+			", because the target cluster has reported no failure" + steps
+	}
+	return strings.Join(names, ", ") + " may still be in etcd" + steps + ", and only then run " +
+		"`kubectl annotate vm -n " + r.group.Namespace + " " + strings.Join(unannotated, " ") + " --overwrite " + markers.LeftEtcd + "=true`"
 }
 
 // nextUpdate moves one member to the spec's revision. A running member's template is written only when it may restart,
@@ -186,10 +199,13 @@ func (r *rollout) updateStep(c candidate) step {
 	if blocker := r.checkUpdate(c); blocker.Exists() {
 		// No member can become healthy first if all of them need the change.
 		mayNeedChange := c.oldTemplate && c.Installed && r.group.Count((*quorum.Member).Healthy) == 0
-		s.message = c.Name + " is waiting: " + blocker.String()
 		if mayNeedChange {
-			s.message += "; if the target cluster is down and needs this change, stop all members, which applies it, and start them again"
+			blocker.Detail += "; if the target cluster is down and needs this change, stop all members, which applies it, and start them again"
 		}
+		if mayNeedChange && blocker.Remedy != "" {
+			blocker.Remedy = "otherwise " + blocker.Remedy
+		}
+		s.message = c.Name + " is waiting: " + blocker.String()
 		return s
 	}
 	if c.roomHold != (step{}) {

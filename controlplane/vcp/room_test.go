@@ -20,6 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/room"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
@@ -80,7 +81,7 @@ func TestMemberThatWouldNotFitKeepsRunningUntilThereIsRoom(t *testing.T) {
 	require.Contains(t, s.requireHeldForRoom(), "prod-0 is left as it is, because it might not start with the new spec: no node on which it may run has enough free memory")
 
 	free()
-	s.skip(roomRecheck - time.Second)
+	s.skip(room.Recheck - time.Second)
 	s.settle()
 	require.Equal(t, 1, *lists, "a rollout that waits does not list the pods at every reconcile")
 	s.skip(time.Second)
@@ -178,7 +179,7 @@ func TestNetworkWithADeviceIsHeldUntilAnInjectorRuns(t *testing.T) {
 	injector := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "foreign", Name: "network-resources-injector-a"}}
 	injector.Spec.NodeName, injector.Status.Phase = spare.Name, corev1.PodRunning
 	require.NoError(t, s.client.Create(t.Context(), injector))
-	s.skip(roomRecheck)
+	s.skip(room.Recheck)
 	s.settle()
 	require.Equal(t, "prod-0", s.evicted)
 }
@@ -221,7 +222,7 @@ func (s *testEnv) addNeighbour(edit func(*v1alpha1.VirtualizedControlPlane)) {
 }
 
 func TestTwoRolloutsDoNotCountOnTheSameRoom(t *testing.T) {
-	for name, pause := range map[string]time.Duration{"before the cache shows the other": 0, "after a change of leader": 2 * admissionTTL} {
+	for name, pause := range map[string]time.Duration{"before the cache shows the other": 0, "after a change of leader": time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			s := newTestEnv(t)
 			s.fillNodes()

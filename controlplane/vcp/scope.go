@@ -45,7 +45,8 @@ type planeCache struct {
 	desired map[string]*kubevirtv1.VirtualMachine
 	invalid error
 	// synced holds the resourceVersion at which each VM had no drift.
-	synced map[string]string
+	synced     map[string]string
+	identities map[types.UID]identityChanges
 	// userDataChecks holds the last check of the members' user data Secrets.
 	userDataChecks userDataChecks
 	importErrors   disks.ImportErrors
@@ -64,7 +65,7 @@ func (r *Reconciler) cacheFor(plane *v1alpha1.VirtualizedControlPlane) *planeCac
 	if c == nil || c.uid != plane.UID || c.generation != plane.Generation || c.identityNamespace != identityNamespace {
 		c = &planeCache{
 			uid: plane.UID, generation: plane.Generation, identityNamespace: identityNamespace,
-			synced: map[string]string{}, importErrors: disks.ImportErrors{},
+			synced: map[string]string{}, identities: map[types.UID]identityChanges{}, importErrors: disks.ImportErrors{},
 		}
 		c.desired, c.invalid = desiredVMs(plane)
 		r.caches.Store(key, c)

@@ -137,11 +137,14 @@ func newTestReconciler(c client.Client, now time.Time) *Reconciler {
 	return r
 }
 
-// reconcileAll runs each of the three reconcilers once, and returns the rollout's result.
+// reconcileAll runs each of the three reconcilers once, and the rollout again after a round of capacity. It returns its result.
 func (r *Reconciler) reconcileAll(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 	_, protectionErr := r.protection.Reconcile(ctx, request)
 	_, credentialsErr := r.credentials.Reconcile(ctx, request)
 	result, err := r.Reconcile(ctx, request)
+	if r.room.Serve(ctx) {
+		result, err = r.Reconcile(ctx, request)
+	}
 	return result, errors.Join(protectionErr, credentialsErr, err)
 }
 
@@ -230,8 +233,14 @@ func (s *testEnv) annotate(key, value string) {
 	s.settle()
 }
 
-// restart replaces a member's VMI with a healthy one that runs the VM's template and has the addresses.
 func (s *testEnv) restart(member string, addresses ...string) {
+	s.Helper()
+	s.replaceVMI(member, addresses...)
+	s.settle()
+}
+
+// replaceVMI gives a member a healthy one that runs the VM's template and has the addresses. It does not reconcile.
+func (s *testEnv) replaceVMI(member string, addresses ...string) {
 	s.Helper()
 	template, vmi := fetch[kubevirtv1.VirtualMachine](s, member).Spec.Template, fetch[kubevirtv1.VirtualMachineInstance](s, member)
 	require.NoError(s, s.client.Delete(s.Context(), vmi))
@@ -239,7 +248,6 @@ func (s *testEnv) restart(member string, addresses ...string) {
 	vmi.Status.Interfaces = []kubevirtv1.VirtualMachineInstanceNetworkInterface{{Name: vmi.Spec.Networks[0].Name, IPs: addresses}}
 	require.NoError(s, s.client.Create(s.Context(), vmi))
 	modify(s, "launcher-"+member, func(pod *corev1.Pod) { pod.OwnerReferences[0].UID = vmi.UID })
-	s.settle()
 }
 
 // updated returns the members whose VM has the spec's template.

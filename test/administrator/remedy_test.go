@@ -30,7 +30,7 @@ var remedies = []remedy{
 	{`remove it from etcd and delete its Node`, (*administrator).retireVoter},
 	{`check its etcd, API server`, (*administrator).finishScaleDown},
 	{`check the target cluster's etcd members`, (*administrator).restoreQuorum},
-	{`kubevirt-redfish connect`, (*administrator).acceptMissingEvidence},
+	{`kubevirt-redfish connect|connect the target cluster`, (*administrator).acceptMissingEvidence},
 	{`as a clone does`, (*administrator).removeClone},
 	{`label its VM`, (*administrator).labelVM},
 	{`add a node`, (*administrator).makeRoom},
@@ -42,7 +42,7 @@ var remedies = []remedy{
 	{`disruption budget|PodDisruptionBudget`, (*administrator).correctOwnPDB},
 	{`kubectl (label|annotate) |is missing`, (*administrator).runKubectl},
 	{`is missing|is pending|not the one|confirm`, func(a *administrator, r refusal) bool { return a.confirm(planeOf(r.member)) }},
-	{`kubevirt-redfish replace`, (*administrator).replaceWithConsent},
+	{`kubevirt-redfish replace|replace command|command replace`, (*administrator).replaceWithConsent},
 	{`kubevirt-redfish override`, (*administrator).overrideRefusal},
 }
 

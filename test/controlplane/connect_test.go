@@ -91,7 +91,7 @@ func TestConnectStoresOnlyReadOnlyAccess(t *testing.T) {
 	require.Equal(t, secret.Data, get[corev1.Secret](e, "cp-target").Data, "a wrong address does not replace a working one")
 
 	e.kubectl("delete", "--namespace=kube-node-lease", "rolebinding", "quorum-reader").succeeds() // earlier releases created none
-	const advice = "run `kubevirt-redfish connect` again"
+	const advice = "connect it again with `kubevirt-redfish connect cp "
 	e.eventually("status names the missing permission", func() bool { return strings.Contains(e.run(0, "status"), advice) })
 	e.waitEvictable("node-1")
 	e.connect(0, "cp")

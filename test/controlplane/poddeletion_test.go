@@ -41,7 +41,7 @@ func TestDrainThatDeletesPodsKeepsQuorum(t *testing.T) {
 
 	drain := e.drainByDeletion(host)
 	require.True(t, drain.fails())
-	require.Contains(t, drain.Text(), "counts as an eviction: member cp-2 of cp is off")
+	require.Contains(t, drain.Text(), "unless it is overridden: member cp-2 of cp is off")
 	require.ErrorContains(t, e.client.DeleteAllOf(e.ctx(), pod, client.InNamespace(e.namespace), client.MatchingLabels(pod.Labels)), deniedByGuard)
 	require.Nil(t, e.launcher("cp-0").DeletionTimestamp)
 	for _, user := range []string{

@@ -76,7 +76,8 @@ var suites = []suite{
 		paths: storedCode + notTests + "kubevirt redfish/*_test.go test/compat test/conformance test/contract test/e2e test/history " +
 			"test/model test/process test/soak test/fixture test/testsecret test/tier test/internal/harness test/internal/simcluster"},
 	{target: "bench", minutes: 15, // EPYC
-		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/fleet test/podforward controlplane/hosting"},
+		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/fleet test/podforward controlplane/hosting " +
+			"controlplane/vcp controlplane/protection controlplane/credentials controlplane/room"},
 	{target: "soak-service", minutes: 16, // Xeon
 		paths: "test/soak"},
 	{target: "test-target-processes", minutes: 20, // EPYC
@@ -107,7 +108,8 @@ var suites = []suite{
 			"test/controlplane !test/controlplane/realtarget_* test/internal/planted"},
 	{target: "soak-administrator", minutes: 45, // Xeon
 		paths: "controlplane/eviction controlplane/guard controlplane/maintenance controlplane/member controlplane/quorum " +
-			"controlplane/vcp kubevirt/internal/consent kubevirt/reset*.go" + notTests + "test/administrator"},
+			"controlplane/vcp controlplane/protection controlplane/disks controlplane/managed controlplane/room " +
+			"kubevirt/internal/consent kubevirt/reset*.go" + notTests + "test/administrator"},
 	{target: "test-real", minutes: 95, // EPYC
 		paths: "kubevirt/internal/bootlog kubevirt/internal/reboot" + notTests + "test/lab/real !test/lab/real/distro !test/lab/real/kubeadm " +
 			"test/real !test/real/distro_test.go !test/real/kubeadm* !test/real/verdict_test.go"},

@@ -324,7 +324,7 @@ func TestStatusAsksToConnectAgainIfPermissionsAreMissing(t *testing.T) {
 	r, err := c.Status(t.Context(), Scope{})
 	require.NoError(t, err)
 	c.PrintReport(r)
-	require.Regexp(t, "warning: cp1/prod: etcd is not verified: .*run `kubevirt-redfish connect` again", out.String())
+	require.Regexp(t, "warning: cp1/prod: etcd is not verified: .*`kubevirt-redfish connect prod -n cp1", out.String())
 }
 
 func TestControlPlaneThatIsOffAllowsADrain(t *testing.T) {

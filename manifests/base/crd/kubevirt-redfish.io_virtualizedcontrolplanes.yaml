@@ -1819,8 +1819,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               message:
-                description: Message is one line about what the control plane waits
-                  for. A drain or maintenance that it blocks comes first.
+                description: |-
+                  Message is one line about the most urgent thing: lost quorum, then a drain that waits, then a member that has failed, and
+                  then a change that waits. A command in it stands last.
                 type: string
               observedGeneration:
                 default: -1

@@ -1819,8 +1819,9 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               message:
-                description: Message is one line about what the control plane waits
-                  for. A drain or maintenance that it blocks comes first.
+                description: |-
+                  Message is one line about the most urgent thing: lost quorum, then a drain that waits, then a member that has failed, and
+                  then a change that waits. A command in it stands last.
                 type: string
               observedGeneration:
                 default: -1
@@ -1829,6 +1830,32 @@ spec:
                   and Flux do not take a new one for ready.
                 format: int64
                 type: integer
+              quorum:
+                description: Quorum is what was last known about etcd's quorum, as
+                  the reason of Available says it.
+                type: string
+              rollout:
+                description: Rollout is what the controller remembers between two
+                  steps of a change. Programs should read the conditions instead.
+                properties:
+                  importFailed:
+                    description: ImportFailed is true while CDI fails to populate
+                      a disk.
+                    type: boolean
+                  memberDrained:
+                    description: MemberDrained is true while a drain explains why
+                      a member is down, and until that member has recovered.
+                    type: boolean
+                  settled:
+                    description: Settled is true if the controller had done what the
+                      spec asks. What happens to the members after that is no change.
+                    type: boolean
+                  state:
+                    description: RolloutState is Idle, Busy or Restarting.
+                    type: string
+                required:
+                - state
+                type: object
               startingSince:
                 description: StartingSince is when the stopped control plane was powered
                   on. It is set while Available has the reason Starting.

@@ -1,19 +1,15 @@
-package vcp
+package room
 
 import (
-	"context"
-	"fmt"
-	"reflect"
-
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
-	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/hosting"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/member"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/quorum"
+	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // restart has the estimates of a member's pods before and after its next start.
@@ -53,41 +49,18 @@ func presentLauncher(m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt, quotas []c
 	return launcher
 }
 
-// restartOf reads the NetworkAttachmentDefinitions only if the networks change.
-func (s planner) restartOf(ctx context.Context, m *quorum.Member, kubeVirt *kubevirtv1.KubeVirt) (restart, error) {
-	r := newRestart(m, s.desired[m.Name], kubeVirt)
-	before, after := presentSpec(m).Networks, s.desired[m.Name].Spec.Template.Spec.Networks
-	if reflect.DeepEqual(before, after) {
-		return r, nil
-	}
-	old, err := s.networkDevices(ctx, before)
-	if err != nil {
-		return r, err
-	}
-	next, err := s.networkDevices(ctx, after)
-	r.present.Requests, r.next.Requests = r.present.Requests.Plus(1, old), r.next.Requests.Plus(1, next)
-	r.addsNetworkDevice = next.Shortfalls(old) != nil
-	return r, err
-}
-
-func (s planner) networkDevices(ctx context.Context, networks []kubevirtv1.Network) (capacity.Amounts, error) {
-	devices := capacity.Amounts{}
-	for _, network := range networks {
-		if network.Multus == nil {
-			continue
-		}
-		a, err := hosting.ReadAttachment(ctx, s.Live, s.Namespace, network.Multus.NetworkName)
-		isUnknown := apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || meta.IsNoMatchError(err)
-		if err != nil && !isUnknown {
-			return nil, fmt.Errorf("failed to get NetworkAttachmentDefinition %s: %w", a.Key, err)
-		}
-		if a.Device != "" {
-			devices[a.Device]++
-		}
-	}
-	return devices, nil
-}
-
 func (r restart) podIn(cluster *capacity.Cluster) *capacity.Pod {
 	return cluster.Correct(r.next, r.present)
+}
+
+// willLookForNode reports whether the member is about to get a new pod, or has one without a node.
+func willLookForNode(m *quorum.Member) bool {
+	if m.VM == nil || m.VM.Spec.Template == nil || m.VM.DeletionTimestamp != nil {
+		return false
+	}
+	if strategy, _ := m.VM.RunStrategy(); strategy == kubevirtv1.RunStrategyHalted {
+		return false
+	}
+	hasNewTemplate := m.VMIUID != "" && m.VMI.Annotations[markers.Revision] != vmpolicy.Revision(m.VM)
+	return hasNewTemplate || m.Phase == v1alpha1.MemberStopping || m.Phase == v1alpha1.MemberPending && m.Node == ""
 }
