@@ -67,3 +67,16 @@ func (a *audit) checkMACs(m *member) (problems []problem) {
 	}
 	return problems
 }
+
+// MACAddresses returns a VM's MAC addresses in canonical form, except those behind masquerade. vm may be nil.
+func MACAddresses(vm *kubevirtv1.VirtualMachine) (all []string) {
+	if vm == nil || vm.Spec.Template == nil {
+		return nil
+	}
+	for _, nic := range vm.Spec.Template.Spec.Domain.Devices.Interfaces {
+		if mac, err := net.ParseMAC(nic.MacAddress); err == nil && nic.Masquerade == nil {
+			all = append(all, mac.String())
+		}
+	}
+	return all
+}

@@ -22,6 +22,7 @@ import (
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/record"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // NewCache is [cache.New] with indexes, because a plain cache scans the whole namespace for a list by label. A list in one
@@ -57,6 +58,7 @@ const (
 	byController = "controller"
 	bySelector   = "selector"
 	byShape      = "shape"
+	byMAC        = "mac"
 )
 
 // indexedLabels are those by which [indexedCache.List] finds objects without a hint.
@@ -67,6 +69,7 @@ func (c *indexedCache) indexersOf(kind runtime.Object) toolscache.Indexers {
 	switch kind.(type) {
 	case *kubevirtv1.VirtualMachine:
 		all[markers.Cluster] = indexBy(clustersOfVM)
+		all[byMAC] = indexBy(vmpolicy.MACAddresses)
 	case *kubevirtv1.VirtualMachineInstance, *cdiv1.DataVolume:
 		all[markers.Cluster] = indexByLabel(markers.Cluster)
 	case *corev1.Pod:
@@ -120,6 +123,11 @@ func (hint) ApplyToList(*client.ListOptions) {}
 // lookUp returns a hint for the objects under any of the keys.
 func lookUp(index string, keys ...string) hint {
 	return func(_ *indexedCache, store toolscache.Indexer) ([]any, error) { return findIn(store, index, keys) }
+}
+
+// SharingMACs lets a list of VMs leave out those that have none of this one's MAC addresses.
+func SharingMACs(vm *kubevirtv1.VirtualMachine) client.ListOption {
+	return lookUp(byMAC, vmpolicy.MACAddresses(vm)...)
 }
 
 // findIn may return an object twice if it has several of the keys.

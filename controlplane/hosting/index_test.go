@@ -171,3 +171,11 @@ func TestPDBWakesOnlyTheControlPlanesThatItConcerns(t *testing.T) {
 	enqueue.Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, &named)
 	require.Equal(t, []string{"cp1"}, named.names, "a status concerns only the control plane with its name")
 }
+
+func TestVMsAreFoundByTheirMACAddresses(t *testing.T) {
+	vm := &fleet.ControlPlane(1).VMs[0]
+	var found kubevirtv1.VirtualMachineList
+	require.NoError(t, fleet.Cache(t, fleet.Objects(3, fleet.Healthy)).List(t.Context(), &found, hosting.SharingMACs(vm)))
+	require.Len(t, found.Items, 1)
+	require.Equal(t, vm.Name, found.Items[0].Name)
+}

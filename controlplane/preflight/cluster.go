@@ -112,7 +112,7 @@ func (c *cluster) addVolume(v *corev1.PersistentVolume) {
 }
 
 func (c *cluster) addVM(vm *kubevirtv1.VirtualMachine) {
-	c.addAddresses("VM", vm, macsOf(vm)...)
+	c.addAddresses("VM", vm, vmpolicy.MACAddresses(vm)...)
 	c.addMember(vm)
 }
 

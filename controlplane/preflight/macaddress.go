@@ -3,26 +3,13 @@ package preflight
 import (
 	"slices"
 
-	kubevirtv1 "kubevirt.io/api/core/v1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
-
-// macsOf returns a VM's MAC addresses, except those behind masquerade. vm is nil if its template is invalid.
-func macsOf(vm *kubevirtv1.VirtualMachine) (macs []string) {
-	if vm == nil || vm.Spec.Template == nil {
-		return nil
-	}
-	for _, nic := range vm.Spec.Template.Spec.Domain.Devices.Interfaces {
-		if mac := canonical(nic.MacAddress); mac != "" && nic.Masquerade == nil {
-			macs = append(macs, mac)
-		}
-	}
-	return macs
-}
 
 func (f *Facts) checkMACs() (r Report) {
 	own := map[string][]string{}
 	for _, vm := range f.members {
-		for _, mac := range macsOf(vm) {
+		for _, mac := range vmpolicy.MACAddresses(vm) {
 			if others := slices.Concat(f.otherOwners(mac).names(), f.otherMembersWith(mac), own[mac]); len(others) > 0 {
 				r = append(r, Failed.Because("MAC address %s of %s is already in use.", mac, vm.Name).
 					WithFix("set unused addresses in spec.networks[].macAddresses").withDetail(joinTruncated(others)))

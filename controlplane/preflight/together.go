@@ -8,6 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/capacity"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // together holds the control planes that are checked together, and what is the same for all of them. A file can have many.
@@ -58,7 +59,7 @@ func (t *together) add(f *Facts) {
 		t.declaredBy[address] = append(t.declaredBy[address], key)
 	}
 	for _, vm := range f.members {
-		for _, mac := range macsOf(vm) {
+		for _, mac := range vmpolicy.MACAddresses(vm) {
 			t.macUsers[mac] = append(t.macUsers[mac], macUser{f, vm.Name})
 		}
 	}

@@ -49,7 +49,7 @@ func withRealSize(pod corev1.Pod) corev1.Pod {
 }
 
 // scheduledPods spreads the members over the 30 nodes, and adds two other pods for each control plane.
-func (f *fleet) scheduledPods() (pods []corev1.Pod) {
+func (f *testFleet) scheduledPods() (pods []corev1.Pod) {
 	antiAffinity := &corev1.Affinity{PodAntiAffinity: &corev1.PodAntiAffinity{
 		RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{vmpolicy.AntiAffinity(vmpolicy.LauncherLabels("prod"))},
 	}}
@@ -100,7 +100,7 @@ func (s *listServer) setNodes(t testing.TB, memory string) {
 }
 
 // serveLists replaces f.Live with a real client of the server that it returns.
-func (f *fleet) serveLists(t testing.TB) *listServer {
+func (f *testFleet) serveLists(t testing.TB) *listServer {
 	s, token := &listServer{}, ""
 	chunks := slices.Collect(slices.Chunk(f.scheduledPods(), hosting.PageSize))
 	for i, chunk := range chunks {
@@ -123,7 +123,7 @@ func (f *fleet) serveLists(t testing.TB) *listServer {
 }
 
 // round returns the CPU time of a round without its reconciles, and the number of status writes that it has caused.
-func (f *fleet) round(t testing.TB) (cpu time.Duration, writes int) {
+func (f *testFleet) round(t testing.TB) (cpu time.Duration, writes int) {
 	before := processCPU(t)
 	conditions, err := f.failover.check(t.Context())
 	require.NoError(t, err)

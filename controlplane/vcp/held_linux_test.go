@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"reflect"
-	goruntime "runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -36,6 +35,7 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
 	"github.com/kubevirt-redfish/kubevirt-redfish/internal/markers"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/fixture"
+	"github.com/kubevirt-redfish/kubevirt-redfish/test/fleet"
 	"github.com/kubevirt-redfish/kubevirt-redfish/test/poll"
 )
 
@@ -48,7 +48,7 @@ func (runningCache) Start(ctx context.Context) error {
 }
 
 // run hands the reconcilers to a real manager, with its queues and workers, until stop is called or the test ends.
-func (f *fleet) run(t testing.TB) (stop func()) {
+func (f *testFleet) run(t testing.TB) (stop func()) {
 	t.Helper()
 	scheme := hosting.Scheme()
 	mgr, err := manager.New(&rest.Config{}, manager.Options{
@@ -72,7 +72,7 @@ func (f *fleet) run(t testing.TB) (stop func()) {
 func change[T any, P interface {
 	*T
 	client.Object
-}](t testing.TB, f *fleet, key client.ObjectKey, edit func(P)) {
+}](t testing.TB, f *testFleet, key client.ObjectKey, edit func(P)) {
 	t.Helper()
 	require.NoError(t, retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		o := P(new(T))
@@ -83,7 +83,7 @@ func change[T any, P interface {
 }
 
 // setMemory changes the spec of these control planes, as one commit to a shared chart would.
-func (f *fleet) setMemory(t testing.TB, planes []reconcile.Request, memory v1alpha1.Size) {
+func (f *testFleet) setMemory(t testing.TB, planes []reconcile.Request, memory v1alpha1.Size) {
 	t.Helper()
 	for _, plane := range planes {
 		change(t, f, plane.NamespacedName, func(p *v1alpha1.VirtualizedControlPlane) {
@@ -93,21 +93,21 @@ func (f *fleet) setMemory(t testing.TB, planes []reconcile.Request, memory v1alp
 	}
 }
 
-func (f *fleet) awaitHeld(t testing.TB, planes []reconcile.Request) {
+func (f *testFleet) awaitHeld(t testing.TB, planes []reconcile.Request) {
 	t.Helper()
 	for _, plane := range planes {
 		poll.Until(t, func() bool { return f.isHeld(t, plane) }, poll.Timeout, 20*time.Millisecond, "the rollout is held")
 	}
 }
 
-func (f *fleet) isHeld(t testing.TB, plane reconcile.Request) bool {
+func (f *testFleet) isHeld(t testing.TB, plane reconcile.Request) bool {
 	var p v1alpha1.VirtualizedControlPlane
 	require.NoError(t, f.api.Get(t.Context(), plane.NamespacedName, &p, client.UnsafeDisableDeepCopy))
 	return meta.FindStatusCondition(p.Status.Conditions, v1alpha1.Progressing).Reason == v1alpha1.ReasonInsufficientCapacity
 }
 
 // delayPodLists calls wait in each list of all pods.
-func (f *fleet) delayPodLists(wait func(context.Context)) {
+func (f *testFleet) delayPodLists(wait func(context.Context)) {
 	f.Live = interceptor.NewClient(f.api.live(), interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			if _, isPods := list.(*corev1.PodList); isPods {
@@ -128,7 +128,7 @@ func firstIsConnected(n int) *quorum.Objects {
 }
 
 // stopEtcd returns once the PDB of the first control plane has followed the verdict.
-func (f *fleet) stopEtcd(t testing.TB) {
+func (f *testFleet) stopEtcd(t testing.TB) {
 	t.Helper()
 	change(t, f, client.ObjectKey{Namespace: "cp0", Name: "prod-0"}, func(vm *kubevirtv1.VirtualMachine) {
 		verdict := quorum.VerdictOf(vm)
@@ -143,7 +143,7 @@ func (f *fleet) stopEtcd(t testing.TB) {
 }
 
 // deleteSecret returns once the password of the first control plane's first member is revoked.
-func (f *fleet) deleteSecret(t testing.TB) {
+func (f *testFleet) deleteSecret(t testing.TB) {
 	t.Helper()
 	entry := func() string {
 		var hashes corev1.Secret
@@ -248,50 +248,48 @@ func stopped(n int) *quorum.Objects {
 	return o
 }
 
-// holdCPU returns the CPU time of a change of all control planes: until they are held, and then for one more round and resync.
-func holdCPU(b *testing.B, planes int, shapeOf shape, memory v1alpha1.Size) time.Duration {
-	f := newFleet(b, planes, shapeOf)
-	f.setMemory(b, f.requests, memory)
-	goruntime.GC()
-	before := processCPU(b)
-	for range 3 {
-		for _, r := range []reconcile.Reconciler{f.protection, f.credentials, f.Reconciler} {
-			for _, request := range f.requests {
-				_, err := r.Reconcile(b.Context(), request)
-				require.NoError(b, err)
-			}
+// visitAll has each reconciler visit every control plane, and then runs a round of capacity.
+func (f *testFleet) visitAll(b *testing.B) {
+	for _, r := range []reconcile.Reconciler{f.protection, f.credentials, f.Reconciler} {
+		for _, request := range f.requests {
+			_, err := r.Reconcile(b.Context(), request)
+			require.NoError(b, err)
 		}
-		later := f.Now().Add(room.Recheck)
-		f.Now = func() time.Time { return later }
-		f.room.Serve(b.Context())
 	}
-	cpu := processCPU(b) - before
-	if memory != "16Gi" { // the first few of the stopped ones get the room
-		held := slices.DeleteFunc(slices.Clone(f.requests), func(plane reconcile.Request) bool { return !f.isHeld(b, plane) })
-		require.Greater(b, len(held), planes/2)
-	}
-	return cpu
+	later := f.Now().Add(room.Recheck)
+	f.Now = func() time.Time { return later }
+	f.room.Serve(b.Context())
 }
 
-// BenchmarkTenTimesTheHeldRollouts compares 1,000 control planes with the mean of three times 100, on the same nodes.
+// BenchmarkTenTimesTheHeldRollouts changes all control planes, and measures until they are held and have been checked once more.
 func BenchmarkTenTimesTheHeldRollouts(b *testing.B) {
-	const maxRatio = 12
 	for name, c := range map[string]struct {
-		shape  shape
-		memory v1alpha1.Size
+		shape     shape
+		gibibytes int
 	}{
-		"too large":                  {inOwnNamespaces, "200Gi"},
-		"too large in one namespace": {inOneNamespace, "200Gi"},
-		"stopped and competing":      {stopped, "100Gi"},
-		"none held in one namespace": {inOneNamespace, "16Gi"},
+		"too large":                  {inOwnNamespaces, 200},
+		"too large in one namespace": {inOneNamespace, 200},
+		"stopped and competing":      {stopped, 100},
 	} {
 		b.Run(name, func(b *testing.B) {
-			small := (holdCPU(b, 100, c.shape, c.memory) + holdCPU(b, 100, c.shape, c.memory) + holdCPU(b, 100, c.shape, c.memory)) / 3
-			large := holdCPU(b, 1000, c.shape, c.memory)
-			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(large.Seconds(), "cpu-s")
-			b.ReportMetric(float64(large)/float64(small), "x-100")
-			require.LessOrEqual(b, large, maxRatio*small)
+			fleet.CheckGrowth(b, 100, func(planes int) func() {
+				f, gibibytes := newFleet(b, planes, c.shape), c.gibibytes
+				return func() {
+					gibibytes++
+					f.setMemory(b, f.requests, v1alpha1.Size(fmt.Sprint(gibibytes, "Gi")))
+					f.visitAll(b)
+					f.visitAll(b)
+					held := slices.DeleteFunc(slices.Clone(f.requests), func(plane reconcile.Request) bool { return !f.isHeld(b, plane) })
+					require.Greater(b, len(held), planes/2)
+				}
+			})
 		})
 	}
+}
+
+func BenchmarkResyncOfTenTimesTheControlPlanesInOneNamespace(b *testing.B) {
+	fleet.CheckGrowth(b, 100, func(planes int) func() {
+		f := newFleet(b, planes, inOneNamespace)
+		return func() { f.visitAll(b) }
+	})
 }

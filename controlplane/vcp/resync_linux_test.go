@@ -27,8 +27,8 @@ import (
 	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
-// fleet is many control planes on 30 nodes, which the reconcilers have brought up to date.
-type fleet struct {
+// testFleet is many control planes on 30 nodes, which the reconcilers have brought up to date.
+type testFleet struct {
 	*Reconciler
 	api     *memoryAPI
 	objects []client.Object
@@ -42,9 +42,9 @@ type shape func(n int) *quorum.Objects
 
 func inOwnNamespaces(n int) *quorum.Objects { return fixture.ControlPlane(fmt.Sprint("cp", n)) }
 
-func newFleet(t testing.TB, planes int, shapeOf shape) *fleet {
+func newFleet(t testing.TB, planes int, shapeOf shape) *testFleet {
 	t.Helper()
-	f := &fleet{}
+	f := &testFleet{}
 	for n := range 30 {
 		f.objects = append(f.objects, fixture.Node(n))
 	}
@@ -72,7 +72,7 @@ func newFleet(t testing.TB, planes int, shapeOf shape) *fleet {
 	return f
 }
 
-func (f *fleet) add(o *quorum.Objects) {
+func (f *testFleet) add(o *quorum.Objects) {
 	o.Plane.Finalizers = []string{markers.Finalizer}
 	o.Plane.Annotations = map[string]string{member.UsedAnnotation: ""}
 	f.objects = append(f.objects, fixture.Namespaced(o)...)
@@ -88,7 +88,7 @@ func (f *fleet) add(o *quorum.Objects) {
 }
 
 // restartController gives the work to reconcilers that know only what is stored.
-func (f *fleet) restartController(t testing.TB) {
+func (f *testFleet) restartController(t testing.TB) {
 	f.Reconciler = newTestReconciler(f.api, fixture.Started.Add(time.Hour))
 	f.Live = f.api.live()
 	secrets := credentials.NewSecretWatch(f.secrets, "")
@@ -99,7 +99,7 @@ func (f *fleet) restartController(t testing.TB) {
 }
 
 // resync has each reconciler visit every control plane, and returns the API calls and process CPU time used.
-func (f *fleet) resync(t testing.TB) (int, time.Duration) {
+func (f *testFleet) resync(t testing.TB) (int, time.Duration) {
 	t.Helper()
 	before := processCPU(t)
 	f.api.calls.Store(0)
@@ -111,7 +111,7 @@ func (f *fleet) resync(t testing.TB) (int, time.Duration) {
 }
 
 // encode is the baseline of a resync. It encodes each object once, and returns the process CPU time used.
-func (f *fleet) encode(t testing.TB) time.Duration {
+func (f *testFleet) encode(t testing.TB) time.Duration {
 	t.Helper()
 	before := processCPU(t)
 	for _, o := range f.objects {

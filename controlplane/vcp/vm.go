@@ -46,7 +46,7 @@ func desiredVMs(plane *v1alpha1.VirtualizedControlPlane) (map[string]*kubevirtv1
 		if err != nil {
 			return nil, managed.Fail(v1alpha1.ReasonInvalidTemplate, err.Error())
 		}
-		for _, mac := range macsOf(vm) {
+		for _, mac := range vmpolicy.MACAddresses(vm) {
 			if taken[mac] {
 				return nil, managed.Fail(v1alpha1.ReasonMACAddressTaken, "two interfaces have the MAC address "+mac)
 			}
