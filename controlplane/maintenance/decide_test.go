@@ -52,13 +52,13 @@ func TestDecideHandlesFailuresAndInterference(t *testing.T) {
 			s.Spec.Timeouts.Check, s.Spec.OnFailure, s.Nodes = "1h", v1alpha1.SkipOnFailure, nil
 		}},
 		"Evict: cp1/prod-0 is evicted": {draining, func(s *state) { s.Spec.Paused = true }},
-		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating; wait until it is healthy":        {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
-		": host-0 is being drained: a member of cp1/prod is still reported on it":                                               {draining, func(s *state) { s.pods = nil }},
+		": host-0 is being drained: cp1/prod-0 is waiting: member prod-1 of prod is migrating; wait until it is healthy":              {draining, func(s *state) { setPeerPhase(s, "Migrating") }},
+		": host-0 is being drained: a member of cp1/prod is still reported on it":                                                     {draining, func(s *state) { s.pods = nil }},
 		": host-0 is drained, but cp1/prod has no quorum of healthy members; to see which need repair, run `kubevirt-redfish status`": {draining, func(s *state) { drained(s); setPeerPhase(s, "Unhealthy") }},
-		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node":                            {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
-		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":                               {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
-		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                           {draining, func(s *state) { s.leaseHolder, s.Nodes["host-0"] = "other", fixture.Node(0) }},
-		"Running/Draining: host-0 was uncordoned before its release; draining it again":                                         {holding, func(s *state) { s.Nodes["host-0"].Spec.Unschedulable = false }},
+		"Running/Returning: host-0 is returning to service: cp1/prod lost quorum and needs the node":                                  {draining, func(s *state) { drained(s); setPeerPhase(s, "Off") }},
+		"Running/Returning: host-0 is returning to service: drain timed out after 30m: as before":                                     {draining, func(s *state) { s.Spec.Timeouts.Drain = "30m" }},
+		"Running/Queued: waiting for HostMaintenance other; finish or abort that one":                                                 {draining, func(s *state) { s.leaseHolder, s.Nodes["host-0"] = "other", fixture.Node(0) }},
+		"Running/Draining: host-0 was uncordoned before its release; draining it again":                                               {holding, func(s *state) { s.Nodes["host-0"].Spec.Unschedulable = false }},
 		": host-0 is drained and held until it reboots; cp1/prod lost quorum and needs the node, so release it as soon as you can": {holding, func(s *state) {
 			s.Spec.Hold.Until, s.Annotations = v1alpha1.UntilRebooted, map[string]string{markers.Release: "host-9"}
 			drained(s)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/disks"
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/managed"
@@ -22,7 +21,16 @@ const MaxAddresses = 16
 // destroy evidence: a member that is restarted before its first health was recorded would not count as installed.
 func IsRecorded(inventory *disks.Inventory) bool {
 	s := scope{inventory}
-	return equality.Semantic.DeepEqual(s.memberStatuses(), s.Plane.Status.Members)
+	return slices.EqualFunc(s.memberStatuses(), s.Plane.Status.Members, hasSameEvidence)
+}
+
+// hasSameEvidence leaves out the times and what the guest reports. A guest could otherwise hold its rollout up, and so could
+// a CRD that has yet to be upgraded and drops a new field.
+func hasSameEvidence(a, b v1alpha1.MemberStatus) bool {
+	isSameGuest := a.Name == b.Name && a.VM == b.VM && a.Instance == b.Instance
+	isSameState := a.Phase == b.Phase && a.Message == b.Message && a.Installed == b.Installed
+	isSameData := a.Data == b.Data && a.RootVolume == b.RootVolume && slices.Equal(a.Disks, b.Disks)
+	return isSameGuest && isSameState && isSameData
 }
 
 // updateStatus writes the fields about the members, and then records their transitions.

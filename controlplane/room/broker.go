@@ -29,6 +29,8 @@ type Verdict struct {
 	Lack string
 	// Err is set if that is not known.
 	Err error
+	// AwaitsTurn is true instead if so many compete for the room that the member has yet to be compared with them.
+	AwaitsTurn bool
 
 	// isContested is true if the member would fit, but for other members that look for a node.
 	isContested bool
@@ -171,7 +173,7 @@ func (b *Broker) takeWork() (waiting []ticket, reserved map[capacity.Member]admi
 	for _, t := range b.tickets {
 		state := b.stateOf(t)
 		isDue = isDue || state == unanswered
-		if state != served {
+		if state != served && len(t.requests) > 0 {
 			waiting = append(waiting, t)
 		}
 	}
@@ -195,8 +197,9 @@ func (b *Broker) publish(answers []*answer) {
 		if a.admission != nil {
 			a.admission.at = now
 			b.admitted[a.admission.Member] = *a.admission
+			t.requests = nil // a rollout that does not act on it must not have the room reserved again and again
 		}
-		if a.hasFailed() {
+		if a.isInconclusive() {
 			b.recheckAt = now.Add(managed.RetryAfter)
 		}
 		isUnchanged := a.admission == nil && maps.EqualFunc(t.refusals, a.verdicts, isSameRefusal)
@@ -208,4 +211,6 @@ func (b *Broker) publish(answers []*answer) {
 	}
 }
 
-func isSameRefusal(a, b Verdict) bool { return a.Lack == b.Lack && a.Err == nil && b.Err == nil }
+func isSameRefusal(a, b Verdict) bool {
+	return a.Lack == b.Lack && a.AwaitsTurn == b.AwaitsTurn && a.Err == nil && b.Err == nil
+}

@@ -55,8 +55,12 @@ type contender struct {
 	pod *capacity.Pod
 }
 
-func (a *answer) hasFailed() bool {
-	return slices.ContainsFunc(a.requests, func(r *Request) bool { return a.verdicts[r.question].Err != nil })
+// isInconclusive reports whether the next round should come early.
+func (a *answer) isInconclusive() bool {
+	return slices.ContainsFunc(a.requests, func(r *Request) bool {
+		verdict := a.verdicts[r.question]
+		return verdict.Err != nil || verdict.AwaitsTurn
+	})
 }
 
 func newRound(ctx context.Context, env *managed.Env, reserved map[capacity.Member]admission) *round {
@@ -134,12 +138,12 @@ func (r *round) admitInTurn(competing []*answer) {
 	}
 }
 
-// standingRefusal is for a contender that has to wait for its comparison. It keeps the words of the last one.
+// standingRefusal is for a contender whose turn it is not. The result of its last comparison stands.
 func (a *answer) standingRefusal(c contender) Verdict {
 	if last := a.refusals[c.question]; last.isContested {
 		return last
 	}
-	return Verdict{Lack: c.lack(capacity.Shortage{Cause: capacity.Contested}), isContested: true}
+	return Verdict{AwaitsTurn: true}
 }
 
 func (r *round) admit(a *answer, c contender) {

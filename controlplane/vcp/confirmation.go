@@ -102,7 +102,7 @@ func (s planner) addressHold() step {
 		return step{}
 	}
 	problem := "a member has lost its addresses, which its peers and certificates may still name: " + strings.Join(details, "; ")
-	return s.hold(addressesLost, problem+"; correct the spec", token)
+	return s.hold(addressesLost, problem+"; correct the network or the spec", token)
 }
 
 // hasLostAddresses reports whether a healthy member has none of its known addresses. One is enough, since VIPs move.

@@ -34,10 +34,15 @@ func (s health) describeLostQuorum() string {
 		return ""
 	}
 	message := fmt.Sprintf("quorum is lost, with %d of %d members healthy", s.Group.Count((*quorum.Member).Healthy), s.Group.Size())
-	if m := cmp.Or(s.Group.First(s.hasFailed), s.Group.First(isDegraded)); m != nil {
-		message += ": " + s.Group.Explain(m, time.Time{}).String()
+	m := cmp.Or(s.Group.First(s.hasFailed), s.Group.First(isDegraded))
+	if m == nil {
+		return message
 	}
-	return message
+	p := s.Group.Explain(m, time.Time{})
+	if p.Cause == problem.PoweredOff && m.Installed {
+		p.Remedy = "power it on with `kubevirt-redfish power on vm/" + m.Name + " -n " + s.Namespace + "`"
+	}
+	return message + ": " + p.String()
 }
 
 // describeFailedMember returns "" if all members that are down are so for an ordinary reason, such as a restart.
@@ -45,6 +50,9 @@ func (s health) describeFailedMember() string {
 	state, m := s.Group.State(), s.Group.First(s.hasFailed)
 	if m == nil || state == quorum.Stopped || state == quorum.Starting {
 		return ""
+	}
+	if m.Cause() == problem.AwaitingConfirmation && s.describeDiskFaults() != "" { // that says less than what it has lost
+		return s.degraded().message
 	}
 	return s.Group.Explain(m, time.Time{}).String()
 }

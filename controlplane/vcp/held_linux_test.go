@@ -203,6 +203,23 @@ func TestOneRoundServesAllHeldRolloutsAndTheirResyncMakesNoCalls(t *testing.T) {
 	require.EqualValues(t, 3, f.api.calls.Load(), "the lists of quotas, nodes and pods")
 }
 
+func TestRolloutsThatCompeteAreComparedInTurnAndGetNoTokenBefore(t *testing.T) {
+	f := newFleet(t, 20, stopped)
+	f.setMemory(t, f.requests, "127Gi") // only a node without another member has that much
+	held := func() (n int) {
+		f.visitAll(t)
+		for _, plane := range f.requests {
+			if f.isHeld(t, plane) {
+				n++
+			}
+		}
+		return n
+	}
+	require.Zero(t, held(), "no round has run yet")
+	require.Equal(t, 11, held(), "three members each, until 32 are refused")
+	require.Equal(t, 20, held())
+}
+
 // BenchmarkProtectionBeside1000HeldRollouts measures at the worst moment, just after the change, and again during the list.
 func BenchmarkProtectionBeside1000HeldRollouts(b *testing.B) {
 	const listTime, maxPDB, maxRevocation = 20 * time.Second, 2 * time.Second, 30 * time.Second
@@ -249,16 +266,16 @@ func stopped(n int) *quorum.Objects {
 }
 
 // visitAll has each reconciler visit every control plane, and then runs a round of capacity.
-func (f *testFleet) visitAll(b *testing.B) {
+func (f *testFleet) visitAll(t testing.TB) {
 	for _, r := range []reconcile.Reconciler{f.protection, f.credentials, f.Reconciler} {
 		for _, request := range f.requests {
-			_, err := r.Reconcile(b.Context(), request)
-			require.NoError(b, err)
+			_, err := r.Reconcile(t.Context(), request)
+			require.NoError(t, err)
 		}
 	}
 	later := f.Now().Add(room.Recheck)
 	f.Now = func() time.Time { return later }
-	f.room.Serve(b.Context())
+	f.room.Serve(t.Context())
 }
 
 // BenchmarkTenTimesTheHeldRollouts changes all control planes, and measures until they are held and have been checked once more.
@@ -279,8 +296,7 @@ func BenchmarkTenTimesTheHeldRollouts(b *testing.B) {
 					f.setMemory(b, f.requests, v1alpha1.Size(fmt.Sprint(gibibytes, "Gi")))
 					f.visitAll(b)
 					f.visitAll(b)
-					held := slices.DeleteFunc(slices.Clone(f.requests), func(plane reconcile.Request) bool { return !f.isHeld(b, plane) })
-					require.Greater(b, len(held), planes/2)
+					require.True(b, slices.ContainsFunc(f.requests, func(plane reconcile.Request) bool { return f.isHeld(b, plane) }))
 				}
 			})
 		})

@@ -117,7 +117,7 @@ func TestMessageRanksLostQuorumThenADrainThenAFailedMemberThenAChange(t *testing
 		{changed(tooLarge), "^prod-0 is left as it is.* kubectl annotate"},
 		{poweredOff("prod-1"), "^member prod-1 of prod is off; power it on$"},
 		{func(s *testEnv) { s.cordon(0) }, "^the drain of host-0 waits"},
-		{poweredOff("prod-2"), "^quorum is lost.*power it on$"},
+		{poweredOff("prod-2"), "^quorum is lost.* kubevirt-redfish power on vm/prod-1 -n cp1$"},
 	} {
 		c.event(s)
 		require.Regexp(t, c.want, s.plane().Status.Message)

@@ -78,6 +78,7 @@ func (f *testFleet) add(o *quorum.Objects) {
 	f.objects = append(f.objects, fixture.Namespaced(o)...)
 	f.requests = append(f.requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.Plane)})
 	for i, vm := range o.VMs {
+		o.VMs[i].Generation = 1
 		disk, volume := vmpolicy.DataVolumes(o.Plane, i)[0], &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: string(vm.UID)}}
 		disk.Status.Phase = cdiv1.Succeeded
 		claim := o.Claims[disk.Name]

@@ -44,6 +44,8 @@ func (s planner) awaitRoom(ctx context.Context, p plan) (plan, error) {
 			c.roomHold = p.withUnknownRoom(c).next
 		case verdict.Err != nil:
 			return p.withUnknownRoom(c), verdict.Err
+		case verdict.AwaitsTurn:
+			c.roomHold = step{stage: rollingOut, message: c.Name + " is waiting: many rollouts compete for room, and are checked in turn"}
 		case verdict.Lack != "":
 			c.roomHold = s.hold(lackingRoom, c.Name+mightNotStart+verdict.Lack, s.roomToken())
 		default:

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"net/netip"
 	"slices"
 	"strings"
 	"time"
@@ -220,11 +221,22 @@ func (r *restart) isCancelled() bool {
 	return false
 }
 
+// hasKeptItsAddresses is false from the moment that a member is healthy on other addresses until they are accepted. The
+// condition Progressing reports their loss only a moment later.
+func hasKeptItsAddresses(m v1alpha1.MemberStatus) bool {
+	return len(m.KnownAddresses) == 0 || slices.ContainsFunc(m.Addresses, func(text string) bool {
+		address, err := netip.ParseAddr(text)
+		return err == nil && slices.Contains(m.KnownAddresses, address.WithZone("").String())
+	})
+}
+
 // progress counts a member once the status reports its new VMI as healthy.
 func (r *restart) progress() (line string, done bool) {
 	var restarted int
 	for _, m := range r.plane.Status.Members {
-		if old := r.requested[m.Name]; old != "" && m.Instance != old && m.Instance == r.current[m.Name] && m.Phase == v1alpha1.MemberHealthy {
+		old := r.requested[m.Name]
+		hasNewVMI := old != "" && m.Instance != old && m.Instance == r.current[m.Name]
+		if hasNewVMI && m.Phase == v1alpha1.MemberHealthy && hasKeptItsAddresses(m) {
 			restarted++
 		}
 	}

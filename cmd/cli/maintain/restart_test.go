@@ -79,6 +79,11 @@ func TestRestartEndsWhenTheMemberIsBackOrTheRequestIsGone(t *testing.T) {
 		"stopped waiting": func(p *v1alpha1.VirtualizedControlPlane) {
 			p.Status.Conditions = []metav1.Condition{{Type: v1alpha1.Progressing, Reason: v1alpha1.ReasonAddressesLost}}
 		},
+		"the restart continues": func(p *v1alpha1.VirtualizedControlPlane) { // the condition has yet to follow
+			for i := range p.Status.Members {
+				p.Status.Members[i].KnownAddresses, p.Status.Members[i].Addresses = []string{"192.0.2.10"}, []string{"198.51.100.7"}
+			}
+		},
 		"cancelled": func(p *v1alpha1.VirtualizedControlPlane) { p.Annotations = nil },
 	} {
 		synctest.Test(t, func(t *testing.T) {
@@ -94,7 +99,7 @@ func TestRestartEndsWhenTheMemberIsBackOrTheRequestIsGone(t *testing.T) {
 				require.NoError(t, c.Client.Delete(t.Context(), vmi))
 				vmi.UID, vmi.ResourceVersion = "new", ""
 				require.NoError(t, c.Client.Create(t.Context(), vmi))
-				plane.Status.Members[1] = v1alpha1.MemberStatus{Name: vmi.Name, Instance: vmi.UID, Phase: v1alpha1.MemberHealthy}
+				plane.Status.Members[1].Instance, plane.Status.Members[1].Phase = vmi.UID, v1alpha1.MemberHealthy
 			}
 			require.NoError(t, c.Client.Update(t.Context(), plane))
 			if err := <-result; want == "" {
