@@ -131,7 +131,8 @@ type MemberStatus struct {
 	KnownAddresses []string `json:"knownAddresses,omitempty"`
 	// MACAddress belongs to the first interface. Use it as the installer's bootMACAddress.
 	MACAddress string `json:"macAddress,omitempty"`
-	// BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.
+	// BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME. Like BMCSecretName,
+	// it may appear a moment after a new member, and is there once Provisioned is true.
 	BMCAddress string `json:"bmcAddress,omitempty"`
 	// BMCSecretName names the Secret in this namespace with its BMC credentials.
 	BMCSecretName string `json:"bmcSecretName,omitempty"`

@@ -162,7 +162,7 @@ func TestSizeThatTheStorageRejectsCanBeTakenBack(t *testing.T) {
 	e.eventually("the request is raised", func() bool { return requestedGi() == 2120 })
 
 	e.patchClaimStatus("cp-0-root", "allocatedResourceStatuses: {storage: ControllerResizeInfeasible}")
-	p.waitProvisioned("Provisioned", "cannot expand PersistentVolumeClaim cp-0-root")
+	p.waitProvisioned("Provisioned", "PersistentVolumeClaim cp-0-root cannot get")
 	p.patchSpec("rootDisk: {size: 120Gi}")
 	e.eventually("the request is withdrawn", func() bool { return requestedGi() < 130 })
 }

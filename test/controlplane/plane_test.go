@@ -102,7 +102,12 @@ func (p plane) waitPhase(index int, phase v1alpha1.MemberPhase) v1alpha1.MemberS
 	var members []v1alpha1.MemberStatus
 	p.eventually(fmt.Sprint("member ", index, " is ", phase), func() bool {
 		members = p.object().Status.Members
-		return index < len(members) && members[index].Phase == phase
+		if index >= len(members) {
+			return false
+		}
+		// A new member gets its BMC's address only once its login exists.
+		awaitsLogin := members[index].MACAddress != "" && members[index].BMCAddress == ""
+		return members[index].Phase == phase && !awaitsLogin
 	})
 	return members[index]
 }

@@ -1691,7 +1691,9 @@ spec:
                         alone.
                       type: boolean
                     bmcAddress:
-                      description: 'BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME.'
+                      description: |-
+                        BMCAddress is in Metal3 format: redfish-virtualmedia+https://HOST/redfish/v1/Systems/NAMESPACE.NAME. Like BMCSecretName,
+                        it may appear a moment after a new member, and is there once Provisioned is true.
                       type: string
                     bmcSecretName:
                       description: BMCSecretName names the Secret in this namespace
