@@ -18,10 +18,12 @@ import (
 const MaxAddresses = 16
 
 // IsRecorded reports whether the stored status shows the members as they are now. The rollout waits for that, because its steps
-// destroy evidence: a member that is restarted before its first health was recorded would not count as installed.
+// destroy evidence: a member that is restarted before its first health was recorded would not count as installed. So
+// whoever has waited for a condition also finds the other fields up to date.
 func IsRecorded(inventory *disks.Inventory) bool {
 	s := scope{inventory}
-	return slices.EqualFunc(s.memberStatuses(), s.Plane.Status.Members, hasSameEvidence)
+	stored := &s.Plane.Status
+	return stored.DisruptionsAllowed == s.disruptionsAllowed() && slices.EqualFunc(s.memberStatuses(), stored.Members, hasSameEvidence)
 }
 
 // hasSameEvidence leaves out the times and what the guest reports. A guest could otherwise hold its rollout up, and so could
@@ -40,15 +42,19 @@ func (s scope) updateStatus(ctx context.Context) error {
 	status.HealthyMembers = int32(s.Group.Count((*quorum.Member).Healthy)) //nolint:gosec // a control plane has few members
 	status.Quorum = string(s.Group.State())
 	status.StartingSince = managed.APITime(s.Group.StartingSince())
-	status.DisruptionsAllowed = 0
-	if s.Group.DisruptionAllowed() {
-		status.DisruptionsAllowed = 1
-	}
+	status.DisruptionsAllowed = s.disruptionsAllowed()
 	isWritten, err := s.UpdateStatus(ctx, &status)
 	if isWritten {
 		s.recordTransitions()
 	}
 	return err
+}
+
+func (s scope) disruptionsAllowed() int32 {
+	if s.Group.DisruptionAllowed() {
+		return 1
+	}
+	return 0
 }
 
 func (s scope) memberStatuses() []v1alpha1.MemberStatus {

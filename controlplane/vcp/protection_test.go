@@ -4,12 +4,15 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	policyv1 "k8s.io/api/policy/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	kubevirtv1 "kubevirt.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/kubevirt-redfish/kubevirt-redfish/controlplane/v1alpha1"
+	"github.com/kubevirt-redfish/kubevirt-redfish/vmpolicy"
 )
 
 // reconcileOnly runs one of the three reconcilers.
@@ -72,4 +75,17 @@ func TestConditionsOfAnEarlierReleaseSayWhatTheNewFieldsSay(t *testing.T) {
 		require.Equal(t, *status.Rollout, earlier.LastRollout(), name)
 		require.Equal(t, status.Quorum, earlier.LastQuorum(), name)
 	}
+}
+
+func TestConditionsAreNeverAheadOfDisruptionsAllowed(t *testing.T) {
+	s := newReadyEnv(t)
+	second := &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: "cp1", Name: "theirs"}}
+	second.Spec = vmpolicy.PDBSpec(3, vmpolicy.LauncherLabels("prod"))
+	require.NoError(t, s.client.Create(t.Context(), second))
+	s.reconcileOnly(s.reconciler)
+	s.requireCondition(v1alpha1.Drainable, "True", v1alpha1.ReasonNoMemberBlocked)
+
+	s.settle()
+	s.requireCondition(v1alpha1.Drainable, "False", v1alpha1.ReasonDisruptionBudget)
+	require.Zero(t, s.plane().Status.DisruptionsAllowed)
 }
