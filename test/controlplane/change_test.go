@@ -24,7 +24,7 @@ func TestChangeOfNetworksAndDisksNeedsConfirmation(t *testing.T) {
 	p := e.createHealthyPlane("cp", "{networks: [{name: machines, networkAttachmentDefinition: machines}], dataDisks: [{name: etcd}]}")
 	before, disruptions := e.vm("cp-1").Spec.Template, p.watchDisruptions()
 	p.patchSpec("{networks: [{name: vlan20, networkAttachmentDefinition: machines}], dataDisks: [{name: etcd-data}]}")
-	require.Contains(t, p.confirm(v1alpha1.ReasonConfirmationRequired), "cp-0, cp-1, cp-2: disk etcd is removed\ncp-0, cp-1, cp-2: network machines is removed")
+	require.Contains(t, p.confirm(v1alpha1.ReasonConfirmationRequired), "cp-0, cp-1, cp-2: disk etcd is removed; cp-0, cp-1, cp-2: network machines is removed")
 
 	p.waitCondition(v1alpha1.Progressing, "True", v1alpha1.ReasonAddressesLost)
 	e.waitEvents(v1alpha1.ReasonConfirmationRequired, v1alpha1.ReasonAddressesLost)

@@ -108,7 +108,7 @@ func TestOrdinaryDrainNeverSeesTheRaisedPDB(t *testing.T) {
 	next := e.drain(second)
 	e.waitOutput(next, deniedByGuard)
 	e.kubectl("uncordon", first).succeeds()
-	require.NotContains(t, next.succeeds(), deniedByPDB)
+	require.NotRegexp(t, "virt-launcher.*"+deniedByPDB, next.succeeds()) // the product's own pods on that node have PDBs too
 	for change := range changes.ResultChan() {
 		if pdb, ok := change.Object.(*policyv1.PodDisruptionBudget); ok && pdb.Spec.MinAvailable.IntVal == 3 {
 			return

@@ -71,6 +71,8 @@ func TestVerdictOfReplaceIsThatOfPreflight(t *testing.T) {
 // freezeController keeps a planted fault from being rolled out. To the commands, the controller still seems to run.
 func (e *env) freezeController() {
 	require.Zero(e, e.controller.Terminate(e))
+	// An earlier test on this lab may have elected a leader.
+	e.remove(&coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: markers.Product, Name: markers.LeaderLease}})
 	e.createUntilCleanup("{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {namespace: " + markers.Product + ", name: " + markers.LeaderLease + "}, " +
 		"spec: {holderIdentity: test, leaseDurationSeconds: 3600, renewTime: '" + time.Now().UTC().Format(metav1.RFC3339Micro) + "'}}")
 }
