@@ -154,7 +154,7 @@ func BenchmarkResyncOf1000ControlPlanes(b *testing.B) {
 	const (
 		// rounds spreads the garbage collections, each of which costs as much as a good part of one round.
 		rounds   = 10
-		maxRatio = 4.5
+		maxRatio = 4
 	)
 	f := newFleet(b, 1000, inOwnNamespaces)
 	f.restartController(b)

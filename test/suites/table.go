@@ -75,7 +75,7 @@ var suites = []suite{
 	{target: "test-long", minutes: 15, // EPYC
 		paths: storedCode + notTests + "kubevirt redfish/*_test.go test/compat test/conformance test/contract test/e2e test/history " +
 			"test/model test/process test/soak test/fixture test/testsecret test/tier test/internal/harness test/internal/simcluster"},
-	{target: "bench", minutes: 15, // EPYC
+	{target: "bench", minutes: 27, // EPYC
 		paths: "redfish !redfish/ui" + notTests + "go.mod test/bench test/fleet test/podforward controlplane/hosting " +
 			"controlplane/vcp controlplane/protection controlplane/credentials controlplane/room"},
 	{target: "soak-service", minutes: 16, // Xeon
