@@ -141,15 +141,39 @@ func TestInstallationThatTheControllerHasMissedStillEnds(t *testing.T) {
 	}
 }
 
-// The live system has a guest agent, so it passes every check. LAB_GATES decides whether there is rebootPolicy.
-func TestMemberThatIsRestartedInItsLiveISOStaysInstalling(t *testing.T) {
-	e := newEnv(t)
+// bootLiveISO boots a single member from an image whose system has a guest agent, so that it passes every check.
+// LAB_GATES decides whether there is rebootPolicy.
+func (e *env) bootLiveISO(overlay string) (plane, bmc) {
 	b := e.startBMC()
 	p := e.createPlane("cp", "{replicas: 1, cpu: 2, memory: 4Gi, terminationGracePeriodSeconds: 30, health: {stabilization: 1s}, bmc: {url: '"+b.URL+"'}}",
-		guestSpec(guest.KeyAgent, "always"), "{template: {spec: {domain: {devices: {logSerialConsole: false}}}}}")
+		guestSpec(guest.KeyAgent, "always"), overlay)
 	b.waitStatus(b.login(p.waitPhase(0, v1alpha1.MemberOff).BMCSecretName), "cp-0", http.StatusOK)
 	b.waitSystem("cp-0", `"MayHoldData":false`)
 	e.run(0, "boot", "cp", "-n", e.namespace, "--insecure", "--iso", harness.ServeUnsharedImage(e, "live"))
+	return p, b
+}
+
+// Without the log, the server takes the image away once a VMI has run that may have rebooted unseen. That proves no installation.
+func TestMemberThatLosesItsLiveISOForLackOfALogIsNotInstalled(t *testing.T) {
+	e := newEnv(t)
+	p, _ := e.bootLiveISO("{template: {spec: {domain: {devices: {logSerialConsole: false}}}}}")
+
+	for range 2 { // the first VMI may have rebootPolicy Terminate
+		p.waitPhase(0, v1alpha1.MemberInstalling)
+		previous := e.vmi("cp-0").UID
+		e.annotateGuest("cp-0", guest.KeyDo, "crash")
+		e.eventually("another VMI runs", func() bool {
+			vmi := e.vmi("cp-0")
+			return vmi.UID != previous && vmi.IsRunning()
+		})
+		harness.Consistently(e, 4*time.Second, func() bool { return !p.waitPhase(0, v1alpha1.MemberInstalling).Installed }, "the member is not installed")
+	}
+	require.NotEqual(t, markers.CdDisk, e.vmi("cp-0").Annotations[guest.KeyBootedFrom])
+}
+
+func TestMemberThatIsRestartedInItsLiveISOStaysInstalling(t *testing.T) {
+	e := newEnv(t)
+	p, b := e.bootLiveISO("{}")
 
 	for _, interrupt := range []func(){
 		func() {
