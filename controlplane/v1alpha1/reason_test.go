@@ -97,7 +97,7 @@ func TestEveryReasonIsDeclaredInOneFile(t *testing.T) {
 func TestControllersSpellNoReasonThemselves(t *testing.T) {
 	otherWords := []string{
 		"ClusterRole", "CustomResourceDefinition", "DataVolume", "Namespace", "PodDisruptionBudget", "RoleBinding", "Secret", "VirtualMachine", // kinds
-		"AdoptMember", "AdoptionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "RecreateDisk", "RestartHungMember", "SuspiciousPassword", // reasons of Events
+		"AdoptMember", "AdoptionFailed", "DeletionFailed", "Member", "Orphaned", "OutOfScope", "Preflight", "RecreateDisk", "RestartHungMember", "SuspiciousPassword", // reasons of Events
 		"Completed", "Error", // reasons of a DataVolume's conditions
 		"Off", "Warn", // reset protections
 		"CERTIFICATE", // a PEM type
